@@ -18,7 +18,7 @@ import { readCluster } from '../src/stack/snapshot/read-swarm';
 import { analyse } from '../src/trials/analysis/analyse';
 import type { TrialCluster } from '../src/trials/copy/trial-cluster';
 import { connectionsIn } from '../src/trials/doctor/examine';
-import { planOf, presentMistakes } from '../src/trials/judge/present';
+import { planOf, presentFileProblems } from '../src/trials/judge/present';
 import { isBrokenConnection } from '../src/trials/plan/connection-problem';
 import { listedProblems } from '../src/trials/plan/verdict';
 import { planData, planReport } from '../src/trials/report/plan-json';
@@ -70,7 +70,7 @@ networks: {edge: {external: true}, apart: {}}
 };
 
 /** A mistake replaces a text. The last columns have the failing connection's cause and line, and the code of `check`. */
-const mistakes: [title: string, from: string, to: string, answer: string, ofCheck?: string][] = [
+const fileProblems: [title: string, from: string, to: string, answer: string, ofCheck?: string][] = [
   ['a misspelt host', '//cache:', '//cahce:', 'unknown-name stack.yml:19', 'unknown-name'],
   ['a wrong port in a URL', 'cache:6379', 'cache:6380', 'port-not-served stack.yml:19', 'port-not-served'],
   [
@@ -165,7 +165,7 @@ async function answersFor(from: string, to: string) {
 
   const [opened, request] = requestFor(editor);
   const underlines = (await analyse(opened, { ...request, trial: undefined })).stacks.flatMap(({ judgements }) =>
-    presentMistakes(judgements),
+    presentFileProblems(judgements),
   );
   const checked = async (target: string) =>
     ((await jsonOf(check, target)).diagnostics as { severity: string; code: string; line: number }[])
@@ -208,7 +208,7 @@ it('the sound project has no problem anywhere', async () => {
   for (const answers of [trials, rules, others]) expect(answers).toEqual(forAll(answers, []));
 });
 
-it.each(mistakes)('%s', async (_, from, to, answer, ofCheck) => {
+it.each(fileProblems)('%s', async (_, from, to, answer, ofCheck) => {
   const { trials, rules, codes, runAll, doctor } = await answersFor(from, to);
   const [cause, place = ''] = answer.split(' ');
 

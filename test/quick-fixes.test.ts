@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { expect, it } from 'vitest';
 import { isCollection, parseDocument, visit } from 'yaml';
 import { checkStacks } from '../src/rules/check/check';
-import { groupDiagnostics } from '../src/rules/check/grouping';
+import { groupProblems } from '../src/rules/check/grouping';
 import { loadExamples } from '../src/rules/check/testing/all-examples';
 import type { Example } from '../src/rules/check/testing/example';
 import { loadStack } from '../src/stack';
@@ -64,7 +64,7 @@ it.each<[string, (text: string) => string]>([
     const text = layout(bad);
     const before = read(text, cluster);
     if (before.document.problems.length > 0) continue;
-    for (const finding of new Set([...before.found, ...groupDiagnostics(before.found)]))
+    for (const finding of new Set([...before.found, ...groupProblems(before.found)]))
       for (const fix of finding.fixes) {
         const { title } = fix;
         tried++;

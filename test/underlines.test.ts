@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { requestFor } from '../src/extension/analysis/model/request';
 import { previewMap } from '../src/extension/preview/model/preview-map';
 import { tryPreview } from '../src/extension/preview/model/try-preview';
-import { joinProblems, listMistakes } from '../src/extension/stack-files/model/join';
+import { joinProblems, listFileProblems } from '../src/extension/stack-files/model/join';
 import { findFileStep } from '../src/problems/fix';
 import { plan } from '../src/program/plan';
 import { projectDisk } from '../src/program/project';
@@ -43,12 +43,12 @@ async function edit(folder: string, text: string, isTrusted = true) {
 
   const alone = sources.map((source, index) => ({ ...source, isNeighbour: index > 0 }));
   const [opened, request] = requestFor({ ...inputs, sources: alone });
-  const mistakes = listMistakes(await analyse(opened, { ...request, trial: undefined }), file);
+  const fileProblems = listFileProblems(await analyse(opened, { ...request, trial: undefined }), file);
   // A file that Docker can't read has no trial.
   const preview = await tryPreview({ ...inputs, own: 'shop' }).catch(() => undefined);
   const { problems = [], accepted = [] } = preview ?? {};
 
-  const open = joinProblems(mistakes, { accepted, problems: problems.filter(({ place }) => place.file === file) });
+  const open = joinProblems(fileProblems, { accepted, problems: problems.filter(({ place }) => place.file === file) });
   const closed = joinProblems(undefined, { accepted, problems: problems.filter(({ place }) => place.file !== file) });
   const at = (code: string, place: { file: string; line: number }) =>
     `${code} ${path.relative(folder, place.file).replaceAll('\\', '/')}:${place.line}`;
@@ -80,7 +80,7 @@ async function planOf(folder: string, text: string) {
   const near = (place = '') => place.replaceAll('\\', '/').split('/').slice(-2).join('/');
 
   const flaws = stacks.flatMap((stack) => stack.flaws).filter(({ severity }) => severity !== 'information');
-  const mistakes = flaws.map(({ code, file, line }) => `${code} ${near(`${file}:${line}`)}`);
+  const fileProblems = flaws.map(({ code, file, line }) => `${code} ${near(`${file}:${line}`)}`);
   const objections = stacks.flatMap((stack) => stack.objections);
   const effects = objections.filter(({ level, code }) => level !== 'doubt' || code === 'image-name');
   const retold = effects.filter(({ code }) => code !== 'data-left-behind');
@@ -92,7 +92,7 @@ async function planOf(folder: string, text: string) {
   const others = effects
     .filter((effect) => !explained.includes(effect))
     .map(({ code, place }) => `${code} ${near(place)}`);
-  return [...new Set([...mistakes, ...others])].sort();
+  return [...new Set([...fileProblems, ...others])].sort();
 }
 
 describe("each cause's bad example", async () => {

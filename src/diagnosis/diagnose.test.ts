@@ -9,7 +9,7 @@ import { intercepted, testSwarm, troubles } from './testing/swarm';
 
 /** Expects these errors and warnings, and no others. */
 async function finds({ client }: Pick<TestSwarm, 'client'>, ...patterns: RegExp[]): Promise<void> {
-  expect(troubles(diagnose(await readObservation(client)).findings)).toEqual(
+  expect(troubles(diagnose(await readObservation(client)).problems)).toEqual(
     patterns.map((one) => expect.stringMatching(one)),
   );
 }
@@ -44,7 +44,7 @@ describe('the diagnosis of a healthy swarm', () => {
     const rolledBack = /^warning rolled-back web.*Log: bad flag/;
     await finds(swarm, rolledBack);
     expect(
-      diagnose(await readObservation(swarm.client)).findings.map(({ severity, code }) => `${severity} ${code}`),
+      diagnose(await readObservation(swarm.client)).problems.map(({ severity, code }) => `${severity} ${code}`),
     ).toEqual(['warning rolled-back', 'note single-manager']);
     await swarm.client.lab.power('swarm-3', 'off');
     await swarm.pass(60);
@@ -271,7 +271,7 @@ describe('the diagnosis of network problems', () => {
     // If the gossip is blocked in only one direction, the node still appears in the peer list at times.
     const seen = await readObservation(swarm.client);
     const networks = seen.networks!.map((one, index) => ({ ...one, Peers: before.networks![index]!.Peers }));
-    expect(troubles(diagnose({ ...seen, networks }).findings)).toEqual([expect.stringMatching(pattern)]);
+    expect(troubles(diagnose({ ...seen, networks }).problems)).toEqual([expect.stringMatching(pattern)]);
   });
 });
 
@@ -338,10 +338,10 @@ describe('reading a swarm for the diagnosis', () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     onTestFinished(() => void vi.useRealTimers());
     const hang = () => new Promise(() => setImmediate(() => vi.advanceTimersByTime(15_000)));
-    const { findings, unchecked } = diagnose(
+    const { problems, unchecked } = diagnose(
       await readObservation(intercepted(swarm.client, ({ path }) => path.includes(part) && hang())),
     );
-    expect(troubles(findings)).toEqual([expect.stringMatching(/^error crash-loop/)]);
+    expect(troubles(problems)).toEqual([expect.stringMatching(/^error crash-loop/)]);
     expect(english(unchecked[0]!)).toMatch(new RegExp(`no answer within.*${command}`));
   });
 });

@@ -2,12 +2,12 @@ import type { Service } from '../api';
 import { groupBy } from '../formats/collections';
 import { say } from '../formats/message';
 import { compareNatural } from '../formats/natural';
-import type { Diagnosis, SwarmProblem } from '../observation/finding';
-import { bySeverity, shortList } from '../observation/finding';
 import type { Observation } from '../observation/observation';
 import { tasksByService } from '../observation/observation';
 import { dependenciesFirst } from '../observation/order';
 import { probeLabel } from '../observation/probed';
+import type { Diagnosis, SwarmProblem } from '../observation/swarm-problem';
+import { bySeverity, shortList } from '../observation/swarm-problem';
 import { uncheckedEngines } from '../rules/nodes/engine-fault';
 import { expiryOf } from '../simulation/swarm/ca/authority';
 import { runSwarmRules } from './run-rules';
@@ -29,11 +29,11 @@ export function diagnose(swarm: Observation, counts?: (service: Service) => bool
     diagnoseService(service, tasksByService(swarm).get(service.ID) ?? [], swarm),
   );
   const expiry = expiryOf(swarm.trustRoot ?? '');
-  const findings = mergeByCause([
+  const problems = mergeByCause([
     ...runSwarmRules(swarm, { services, rootExpiry: expiry && expiry / 1_000 }),
     ...dependenciesFirst(ofServices, swarm),
   ]).filter((finding) => !counts || (finding.serviceIDs?.some((id) => ids.has(id)) ?? true));
-  return { findings, unchecked: [...uncheckedMessages(swarm, services), ...uncheckedEngines(swarm)] };
+  return { problems, unchecked: [...uncheckedMessages(swarm, services), ...uncheckedEngines(swarm)] };
 }
 
 /** Merges findings with the same cause: later findings become evidence of the first. Sorts the worst first. */

@@ -1,10 +1,10 @@
 // Runs the rules of all causes, layer by layer, and gives each result the code of its cause.
 
-import type { ServiceProblem, SwarmProblem } from '../observation/finding';
-import { aboutService, bySeverity } from '../observation/finding';
 import type { Observation } from '../observation/observation';
 import type { ProbedNetwork } from '../observation/probed';
 import type { ServiceView } from '../observation/slots';
+import type { ServiceProblem, SwarmProblem } from '../observation/swarm-problem';
+import { aboutService, bySeverity } from '../observation/swarm-problem';
 import type { Cause } from '../rules/cause';
 import { codeIn } from '../rules/cause';
 import { causeOf, pointToCauses } from '../rules/codes';

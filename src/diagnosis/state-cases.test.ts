@@ -23,8 +23,8 @@ function judge(facts: ServiceFacts, rows: Row[], now: number, minUptime = 0, cha
 }
 
 function verdict(...args: Parameters<typeof judge>): string {
-  const { kind, reason, findings, isYoung, isFinal } = judge(...args);
-  const why = kind === 'changing' ? english(reason!) : findings[0]?.code;
+  const { kind, reason, problems, isYoung, isFinal } = judge(...args);
+  const why = kind === 'changing' ? english(reason!) : problems[0]?.code;
   return [kind, why, isYoung && 'young', isFinal && 'final'].filter(Boolean).join(' ');
 }
 

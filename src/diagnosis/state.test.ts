@@ -13,7 +13,7 @@ async function stateText({ client }: TestSwarm): Promise<string> {
   const { kind, running, completed, wanted } = stateOf(service, tasksByService(swarm).get(service.ID) ?? [], swarm);
   return `${kind} ${running}+${completed}/${wanted}`;
 }
-const found = async ({ client }: TestSwarm) => troubles(diagnose(await readObservation(client)).findings).join('\n');
+const found = async ({ client }: TestSwarm) => troubles(diagnose(await readObservation(client)).problems).join('\n');
 const open = async ({ client }: TestSwarm) =>
   diagnose(await readObservation(client))
     .unchecked.map(english)
@@ -67,7 +67,7 @@ describe('the state of a service in a simulated swarm', () => {
     await swarm.pass(1_000);
     const seen = await readObservation(swarm.client);
     const [service] = seen.services!;
-    expect(english(stateOf(service!, seen.tasks!.slice(1), seen).findings[0]!.message)).toContain(
+    expect(english(stateOf(service!, seen.tasks!.slice(1), seen).problems[0]!.message)).toContain(
       'is missing 1 of its 3 tasks',
     );
     expect(stateOf(service!, undefined, seen).kind).toBe('unknown');

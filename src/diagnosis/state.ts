@@ -3,12 +3,12 @@ import type { Service, Task } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
 import { hasHealthCheck, minute, restartDelayOf, taskLifetime } from '../observation/ends';
-import type { ServiceProblem } from '../observation/finding';
 import { lastingTime } from '../observation/history/tasks';
 import type { Observation } from '../observation/observation';
 import { isJob, isUpdating, millisecondsSince, runsNow, stateSince, timeInState } from '../observation/observation';
 import type { ServiceView, Slot } from '../observation/slots';
 import { hasSpec, isLive, isUnclear, serviceViewOf } from '../observation/slots';
+import type { ServiceProblem } from '../observation/swarm-problem';
 import { describeStalledTasks, tasksMissing } from '../rules/tasks/tasks-missing';
 import { rolledBack } from '../rules/updates/rolled-back';
 import { updatePaused } from '../rules/updates/update-paused';
@@ -38,7 +38,7 @@ export interface ServiceState {
   readonly completed: number;
   readonly wanted: number;
   /** The findings, worst first. A service that isn't sick may have warnings, such as a rollback. */
-  readonly findings: readonly ServiceProblem[];
+  readonly problems: readonly ServiceProblem[];
   /** In a few words, the reason why the service isn't well. */
   readonly reason?: Message;
   /** True if all tasks run, but haven't run long enough yet. */
@@ -76,12 +76,12 @@ export function stateOf(
   };
   // A plugin service's state is unknown, because the engine's task list omits its tasks.
   if (!tasks || service.Spec.TaskTemplate.PluginSpec)
-    return { ...counts, kind: 'unknown', findings: [], reason: say("the service's tasks couldn't be read") };
-  const findings = runTaskRules(view);
+    return { ...counts, kind: 'unknown', problems: [], reason: say("the service's tasks couldn't be read") };
+  const problems = runTaskRules(view);
   const sick = (all: readonly ServiceProblem[]): ServiceState => ({
     ...counts,
     kind: 'sick',
-    findings: all,
+    problems: all,
     reason: all[0]!.reason,
     retriesSince: retriesSince(open),
     isFinal:
@@ -89,8 +89,8 @@ export function stateOf(
       all[0]!.code === updatePaused.code ||
       open.some(({ current }) => current.DesiredState === 'shutdown'),
   });
-  if (findings[0]?.severity === 'error') return sick(findings);
-  if (!swarm.nodes) return { ...counts, kind: 'unknown', findings, reason: say("the list of nodes couldn't be read") };
+  if (problems[0]?.severity === 'error') return sick(problems);
+  if (!swarm.nodes) return { ...counts, kind: 'unknown', problems, reason: say("the list of nodes couldn't be read") };
 
   const waiting = open.filter(({ current }) => isJob(service) || !isLive(current) || !runsNow(current, swarm));
   const missing = Math.max(0, wanted - slots.length + waiting.length);
@@ -105,26 +105,26 @@ export function stateOf(
     (!service.UpdateStatus && service.PreviousSpec && idle < minute + pause && slots.some(isOutdated));
   if (missing === 0 && !updates) {
     if (slots.length > wanted && idle < minute)
-      return { ...counts, kind: 'changing', findings, reason: say('stopping tasks') };
-    const verifying = { ...counts, kind: 'changing', findings, reason: say('verifying'), isVerifying: true } as const;
+      return { ...counts, kind: 'changing', problems, reason: say('stopping tasks') };
+    const verifying = { ...counts, kind: 'changing', problems, reason: say('verifying'), isVerifying: true } as const;
     if (!open.every((slot) => hasLasted(slot, view, minUptime))) return verifying;
     if (minUptime > 0 && open.some((slot) => isYoung(slot, view, minUptime))) return { ...verifying, isYoung: true };
-    if (slots.some(isUnclear)) return { ...counts, kind: 'unknown', findings, reason: say('exits and restarts') };
-    return { ...counts, kind: 'well', findings };
+    if (slots.some(isUnclear)) return { ...counts, kind: 'unknown', problems, reason: say('exits and restarts') };
+    return { ...counts, kind: 'well', problems };
   }
   // Tasks that have a node don't stall here: the rule of `startStalled` limits their start, and a job may run for days.
   const isBusy = waiting.some(({ current }) => isLive(current) && !['new', 'pending'].includes(current.Status.State));
   if (!isBusy && idle > 10 * minute + pause) {
     // A job's failure is downgraded to a note after a day, but the job still counts as sick because it hasn't
     // completed.
-    if (isJob(service) && findings[0]?.severity === 'note') return sick(findings);
+    if (isJob(service) && problems[0]?.severity === 'note') return sick(problems);
     const stall =
       missing > 0
         ? toServiceProblem(tasksMissing, describeStalledTasks(view, missing, waiting[0]), view)
         : toServiceProblem(updateStuck, describeStalledUpdate(view, waiting[0]), view);
-    return sick([stall, ...findings]);
+    return sick([stall, ...problems]);
   }
-  const warning = findings.find(({ severity, code }) => severity === 'warning' && code !== rolledBack.code);
+  const warning = problems.find(({ severity, code }) => severity === 'warning' && code !== rolledBack.code);
   const step =
     service.UpdateStatus?.State === 'rollback_started'
       ? say('rolling back')
@@ -133,7 +133,7 @@ export function stateOf(
         : isJob(service) && counts.running > 0
           ? say('running')
           : say('starting');
-  return { ...counts, kind: 'changing', findings, reason: warning?.reason ?? step };
+  return { ...counts, kind: 'changing', problems, reason: warning?.reason ?? step };
 }
 
 /** True if a slot's task seems to have completed its work, for good or until its next periodic run. */
@@ -184,4 +184,4 @@ export const diagnoseService = (
   service: Service,
   tasks: readonly Task[],
   swarm: Observation,
-): readonly ServiceProblem[] => stateOf(service, tasks, swarm).findings;
+): readonly ServiceProblem[] => stateOf(service, tasks, swarm).problems;

@@ -3,11 +3,11 @@ import { groupBy } from '../formats/collections';
 import type { Message } from '../formats/message';
 import { english, say } from '../formats/message';
 import { oneShotLabel } from '../observation/ends';
-import { hostnameOf, shortList, standingLimit } from '../observation/finding';
 import { restartedNodes } from '../observation/nodes';
 import type { Observation } from '../observation/observation';
 import { attachmentsOf, isDown, isJob, tasksByService } from '../observation/observation';
 import { networksWithRecords } from '../observation/records';
+import { hostnameOf, shortList, standingLimit } from '../observation/swarm-problem';
 import { expiryOf } from '../simulation/swarm/ca/authority';
 import { stateOf } from './state';
 

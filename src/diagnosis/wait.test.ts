@@ -77,7 +77,7 @@ function follow(
 function outcomeOf(courses: readonly Course[], run?: Run): string {
   const [{ outcome = 'open', failures }, now] = follow(courses, run);
   const causes = failures.map(
-    ({ finding, grace }) => finding.code + (grace === undefined ? '' : ` after ${grace / 1_000}`),
+    ({ problem, grace }) => problem.code + (grace === undefined ? '' : ` after ${grace / 1_000}`),
   );
   return [outcome, now, ...causes].join(' ');
 }
@@ -246,7 +246,7 @@ describe('rollbacks and paused updates in a deployment wait', () => {
 
   it('a deployment wait reports an update that was paused long before it only as a warning', () => {
     const [{ services }] = follow([withOldTask(steady('api', { replicas: 2, update: ['paused', -5_000] }))]);
-    expect(services[0]!.state.findings).toMatchObject([{ code: 'update-paused', severity: 'warning' }]);
+    expect(services[0]!.state.problems).toMatchObject([{ code: 'update-paused', severity: 'warning' }]);
   });
 
   it.each<Case>([
@@ -318,7 +318,7 @@ describe('a deployment wait with a low task history limit', () => {
   ])('the wait for a deployment follows the rule: %s', check);
 
   it('a deployment wait mentions the task history limit only if the limit hides the exit code', () => {
-    const messageAt = (limit: number) => english(follow([limited(limit, crash)])[0].failures[0]!.finding.message);
+    const messageAt = (limit: number) => english(follow([limited(limit, crash)])[0].failures[0]!.problem.message);
     expect([messageAt(1), messageAt(2)]).toEqual([
       expect.stringContaining('history is too short'),
       expect.stringContaining('exited with 1'),

@@ -4,10 +4,10 @@ import type { Service, Task } from '../api';
 import { groupBy } from '../formats/collections';
 import { say } from '../formats/message';
 import { minute } from '../observation/ends';
-import type { ServiceProblem } from '../observation/finding';
 import type { Observation } from '../observation/observation';
 import { isRolledBack } from '../observation/observation';
 import { isLive } from '../observation/slots';
+import type { ServiceProblem } from '../observation/swarm-problem';
 import { causeOf } from '../rules/codes';
 import { rolledBack } from '../rules/updates/rolled-back';
 import { updatePaused } from '../rules/updates/update-paused';
@@ -24,7 +24,7 @@ export interface WatchedService {
   /** The expected lifetime of the new tasks: one-shot or permanent. Set only with `awaitsOneShots`. */
   readonly lifetime?: Lifetime | undefined;
   /**
-   * The finding about an update of this deployment that has paused. With `followsPause`, `state` then reflects only the
+   * The problem about an update of this deployment that has paused. With `followsPause`, `state` then reflects only the
    * tasks.
    */
   readonly pause?: ServiceProblem | undefined;
@@ -54,7 +54,7 @@ export interface WaitOptions {
 }
 
 export interface Failure extends WatchedService {
-  readonly finding: ServiceProblem;
+  readonly problem: ServiceProblem;
   /** The grace period that the service was given, in milliseconds. Set if it may have been waiting for a dependency. */
   readonly grace?: number | undefined;
 }
@@ -134,11 +134,11 @@ export class DeploymentWatch {
   #follow(service: Service, tasks: readonly Task[], swarm: Observation): WatchedService {
     const { judge = stateOf, minUptime, followsPause, awaitsOneShots } = this.options;
     let state = judge(service, tasks, swarm, minUptime);
-    const paused = state.findings.find(({ code }) => code === updatePaused.code);
+    const paused = state.problems.find(({ code }) => code === updatePaused.code);
     const pause = this.#counts(service) ? paused : undefined;
     if (paused && (followsPause || !pause)) {
       const own = judge({ ...service, UpdateStatus: undefined, PreviousSpec: undefined }, tasks, swarm, minUptime);
-      state = pause ? own : { ...own, findings: [...own.findings, { ...paused, severity: 'warning' }] };
+      state = pause ? own : { ...own, problems: [...own.problems, { ...paused, severity: 'warning' }] };
     }
     if (!followsPause && !awaitsOneShots) return { service, state, pause };
     // A task that started long before the wait doesn't belong to the awaited deployment.
@@ -155,20 +155,20 @@ export class DeploymentWatch {
     const { service, state, pause } = entry;
     const { followsPause, followsRollback, isSiteDown } = this.options;
     if (pause && (!followsPause || state.kind === 'well' || isRolledBack(service) || isSiteDown?.(entry)))
-      return { ...entry, finding: pause };
-    const rollback = state.findings.find(({ code }) => code === rolledBack.code);
-    if (rollback && !followsRollback && this.#counts(service)) return { ...entry, finding: rollback };
-    const [cause] = state.findings;
+      return { ...entry, problem: pause };
+    const rollback = state.problems.find(({ code }) => code === rolledBack.code);
+    if (rollback && !followsRollback && this.#counts(service)) return { ...entry, problem: rollback };
+    const [cause] = state.problems;
     if (state.kind !== 'sick' || !cause) return undefined;
-    const finding = pause ?? cause;
-    if (state.isFinal) return { ...entry, finding };
+    const problem = pause ?? cause;
+    if (state.isFinal) return { ...entry, problem };
     const shared = this.#sharedGrace(cause, mayDepend);
     const sickSince = this.#sickSince.get(service.ID)!;
     const deadline =
       shared === undefined ? sickSince + gracePeriods.other : Math.max(sickSince, this.#lastProgress) + shared;
     // A starting or running task may still succeed, unless another task has failed since the deadline.
     if ((state.retriesSince ?? now) < deadline) return undefined;
-    return { ...entry, finding, grace: isCrash(cause) ? (shared ?? gracePeriods.other) : undefined };
+    return { ...entry, problem, grace: isCrash(cause) ? (shared ?? gracePeriods.other) : undefined };
   }
 
   /**
@@ -188,7 +188,7 @@ export class DeploymentWatch {
  */
 export function atTimeout(verdict: Verdict): Verdict {
   const { services } = verdict;
-  const failures = services.flatMap((entry) => (entry.pause ? { ...entry, finding: entry.pause } : []));
+  const failures = services.flatMap((entry) => (entry.pause ? { ...entry, problem: entry.pause } : []));
   if (failures.length > 0) return { services, failures, outcome: 'failed' };
   return services.every(({ state }) => state.kind === 'well' || state.isYoung)
     ? { ...verdict, outcome: 'well' }

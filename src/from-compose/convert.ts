@@ -5,7 +5,7 @@ import type { Problem } from '../problems/problem';
 import { checkStacks } from '../rules/check/check';
 import { needsManager } from '../rules/routes/needs-manager';
 import { readContents } from '../stack/checks/contents';
-import type { FileProblem } from '../stack/checks/diagnostic';
+import type { FileProblem } from '../stack/checks/file-problem';
 import { redactedTitle } from '../stack/checks/redacted-fix';
 import { folderOf, toAbsolutePath } from '../stack/compose/paths';
 import { fillBuildContexts } from '../stack/compose-files/merge';
@@ -209,12 +209,12 @@ async function fixRest(draft: Draft): Promise<FileProblem[]> {
 
   // Under Compose, a proxy ran on the one node that knew all services.
   const isWanted = (one: ChosenFix) =>
-    (isSafeFix(one) || one.finding.code === needsManager.code) && keepsNetworks(draft, one);
+    (isSafeFix(one) || one.problem.code === needsManager.code) && keepsNetworks(draft, one);
   const before = draft.yaml;
   const [fixed] = await fixAll(check, isWanted);
-  for (const { finding, fix } of fixed?.applied ?? []) {
+  for (const { problem, fix } of fixed?.applied ?? []) {
     const title = redactedTitle(draft.yaml.document, fix.title);
-    const path = finding.entry ? ['services', finding.entry] : [];
+    const path = problem.entry ? ['services', problem.entry] : [];
     const explains = listChangedPaths(before.get(path), draft.yaml.get(path));
     draft.changes.add(path, say('Fixed: {0}.', [title]), { explains });
   }

@@ -2,9 +2,9 @@ import type { Message } from '../formats/message';
 import { say } from '../formats/message';
 import { escapeEachLine, oneLine } from '../formats/one-line';
 import type { Problem } from '../problems/problem';
-import { groupDiagnostics } from '../rules/check/grouping';
+import { groupProblems } from '../rules/check/grouping';
 import { programSettings } from '../rules/unchecked/program-settings';
-import type { FileProblem } from '../stack/checks/diagnostic';
+import type { FileProblem } from '../stack/checks/file-problem';
 import { shortName } from '../stack/convert/namespace';
 import { relativePath } from '../stack/project/disk';
 import type { Conversion } from './convert';
@@ -25,7 +25,7 @@ const describeOne = ({ kind, message, code, evidence: [error] = [] }: Problem): 
   say('{0} [{1}]', [kind === 'task' && error ? say('{0} ({1})', [message], [error]) : message], code);
 
 function describe(problems: readonly Problem[]): Message[] {
-  const joined = [...problems.filter((one) => !isInFile(one)), ...groupDiagnostics(problems.filter(isInFile))];
+  const joined = [...problems.filter((one) => !isInFile(one)), ...groupProblems(problems.filter(isInFile))];
   return joined.map(describeOne);
 }
 
@@ -41,7 +41,7 @@ function describeDoubts({ doubts, stack }: TriedConversion): Message[] {
 }
 
 /** Returns the lists that a conversion's report has about its result. */
-export function listFindings(conversion: TriedConversion) {
+export function listResultSections(conversion: TriedConversion) {
   const { obstacles, failures, problems, unchecked } = conversion;
   return [
     { title: say('What keeps the stack from working'), items: [...obstacles, ...describe(failures)] },
@@ -79,7 +79,7 @@ export function summarize(conversion: TriedConversion, words: (message: Message)
     line(describeSources(conversion)),
     section(line(say('Changed:')), bullets(listChanges(conversion))),
     section(line(say('A swarm can’t do this:')), bullets(conversion.losses)),
-    ...listFindings(conversion).map(({ title, items }) => section(`${line(title)}:`, bullets(items))),
+    ...listResultSections(conversion).map(({ title, items }) => section(`${line(title)}:`, bullets(items))),
     section(line(say('To do, on a manager and in the Compose file’s folder:')), numbered),
     line(describeVerdict(conversion)),
   ];

@@ -269,7 +269,7 @@ describe('suggested commands that repair the swarm', () => {
     const body = { ...Spec, CAConfig: { ...Spec.CAConfig, SigningCACert: certificateOne, SigningCAKey: keyOne } };
     await swarm.client.transport.request({ method: 'POST', path: `/swarm/update?version=${Version.Index}`, body });
     await take(swarm, Array(42).fill(9 * 86_400));
-    const { code, command } = diagnose(await readObservation(swarm.client)).findings[0]!;
+    const { code, command } = diagnose(await readObservation(swarm.client)).problems[0]!;
     expect(code).toBe('certificate-expiry');
     await take(swarm, [command!]);
     await expectWell(swarm, code);
@@ -319,7 +319,7 @@ describe('suggested commands that repair the swarm', () => {
       create('--replicas 4 -p 80:80'),
     ];
     const { swarm, command } = await commandOf({ steps, code, words: { SUBNET: '10.30.0.0/24', NAME: 'ingress' } });
-    expect(troubles(diagnose(await readObservation(swarm.client)).findings).join()).toContain(
+    expect(troubles(diagnose(await readObservation(swarm.client)).problems).join()).toContain(
       'from all services, and then remove the network ingress',
     );
     expect((await swarm.run(command)).code).toBe(1);
@@ -430,7 +430,7 @@ describe('findings suggest no command that would do harm', () => {
   ])('doctor suggests no harmful command: %s', async (_, steps, pattern) => {
     const swarm = await swarmWithShell();
     await take(swarm, [...site, ...steps, 40]);
-    expect(troubles(reportOf(await readObservation(swarm.client)).findings)).toEqual([expect.stringMatching(pattern)]);
+    expect(troubles(reportOf(await readObservation(swarm.client)).problems)).toEqual([expect.stringMatching(pattern)]);
   });
 });
 
@@ -495,7 +495,7 @@ describe('suggested read-only commands that show the cause', () => {
       40,
     ]);
     const seen = await readObservation(swarm.client);
-    const { command } = stateOf(seen.services![0]!, seen.tasks, seen).findings.find(
+    const { command } = stateOf(seen.services![0]!, seen.tasks, seen).problems.find(
       ({ code }) => code === 'no-address',
     )!;
     expect(await swarm.run(command!, 'swarm-1')).toMatchObject({
@@ -509,8 +509,8 @@ describe('suggested read-only commands that show the cause', () => {
     await take(swarm, [create('--label com.docker.stack.namespace=shop --mode replicated-job', 'alpine sleep 1d'), 20]);
     let polls = 0;
     const clock = { now: () => polls * 1_000, sleep: async () => void polls++ };
-    const { findings } = await waitForStack(swarm.client, 'shop', { timeout: 2_000, clock });
-    const { command } = findings.find(({ code }) => code === 'wait-timeout')!;
+    const { problems } = await waitForStack(swarm.client, 'shop', { timeout: 2_000, clock });
+    const { command } = problems.find(({ code }) => code === 'wait-timeout')!;
     expect(await swarm.run(command!)).toMatchObject({ code: 0, out: expect.stringMatching(/app\.\S+ .*Running/) });
   });
 
@@ -519,7 +519,7 @@ describe('suggested read-only commands that show the cause', () => {
     const swarm = await swarmWithShell();
     await take(swarm, ['docker swarm leave --force']);
     const seen = await readObservation(swarm.client);
-    const { command } = diagnose({ ...seen, self: { ...seen.self!, LocalNodeState: 'error' } }).findings[0]!;
+    const { command } = diagnose({ ...seen, self: { ...seen.self!, LocalNodeState: 'error' } }).problems[0]!;
     expect(await swarm.run(command!, 'swarm-1')).toMatchObject({ code: 0, out: expect.stringMatching(/dockerd/) });
   });
 
@@ -532,7 +532,7 @@ describe('suggested read-only commands that show the cause', () => {
     await take(swarm, [create(on2), 20]);
     const seen = await readObservation(swarm.client);
     const tasks = seen.tasks!.map((task) => ({ ...task, Status: { ...task.Status, ...status } }));
-    const { command } = diagnose({ ...seen, tasks, now: seen.now + 1_800_000 }).findings.find(
+    const { command } = diagnose({ ...seen, tasks, now: seen.now + 1_800_000 }).problems.find(
       (finding) => finding.code === code,
     )!;
     expect(await swarm.run(command!, 'swarm-2')).toMatchObject({ code: 0, out: expect.stringMatching(shows) });
@@ -542,7 +542,7 @@ describe('suggested read-only commands that show the cause', () => {
 describe('commands suggested by the network probe', () => {
   const probed = async ({ client, pass }: Swarm, network: string) => {
     const plan = planProbe(await readObservation(client), { network });
-    return (await probe(client, plan, { pause: (milliseconds) => pass(milliseconds / 1_000) })).findings;
+    return (await probe(client, plan, { pause: (milliseconds) => pass(milliseconds / 1_000) })).problems;
   };
 
   it("the command that the probe suggests for a closed VXLAN port captures the node's packets", async () => {

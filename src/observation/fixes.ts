@@ -7,12 +7,12 @@ import { quoteIfNeeded } from '../formats/words';
 import type { Fix, SpecEdit, TaskStep } from '../problems/fix';
 import type { DataPlace } from './data/mounts';
 import { dataPlaceOf } from './data/mounts';
-import type { SwarmProblem } from './finding';
-import { hostnameOf, shortList } from './finding';
 import { hadContainer, isFirstTask } from './history/tasks';
 import { isGlobal, isJob, runsNow, sharesDataInUpdates, stackOf, takesTasks } from './observation';
 import type { ServiceView } from './slots';
 import { nodeMeetsConstraints } from './slots';
+import type { SwarmProblem } from './swarm-problem';
+import { hostnameOf, shortList } from './swarm-problem';
 
 /** The fields of a finding that say what to do. */
 export type Advice = Pick<SwarmProblem, 'fix' | 'command' | 'repair'>;

@@ -2,11 +2,11 @@
 import type { Node } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
-import { hostnameOf, shortList } from './finding';
 import { restartedNodes } from './nodes';
 import type { Observation } from './observation';
 import { addressesOf, byID, millisecondsSince, tasksByNode } from './observation';
 import { isAnnounced, networksWithRecords, serviceRecordsOf } from './records';
+import { hostnameOf, shortList } from './swarm-problem';
 
 export interface GossipGap {
   readonly node: Node;

@@ -16,7 +16,7 @@ it('the diagnosis blames ::1 only if a health check runs wget on localhost in a 
     await swarm.create(name, { script: 'sleep 9999', container: { Image, Healthcheck } });
   }
   await swarm.pass(120);
-  const unhealthy = diagnose(await readObservation(swarm.client)).findings.filter(({ code }) => code === 'unhealthy');
+  const unhealthy = diagnose(await readObservation(swarm.client)).problems.filter(({ code }) => code === 'unhealthy');
   expect(unhealthy).toHaveLength(3);
   const advised = unhealthy.filter(({ fix }) => fix && /::1.*127\.0\.0\.1/.test(english(fix)));
   expect(advised.map(({ message }) => english(message))).toEqual([expect.stringContaining('of alpine')]);

@@ -4,11 +4,11 @@ import type { Node, Task } from '../api';
 import { quoteIfNeeded } from '../formats/words';
 import { memoizeByObject } from '../simulation/runtime/once';
 import { restartsAfterSuccess } from './ends';
-import { hostnameOf } from './finding';
 import { isInterrupted, isLostInReboot, isSingleStop } from './history/reboots';
 import type { Observation } from './observation';
 import { isDown, millisecondsSince, tasksByNode, timeInState } from './observation';
 import { quorumOf } from './quorum';
+import { hostnameOf } from './swarm-problem';
 
 /** Milliseconds after an engine's start in which it may not have found its gossip peers again. */
 const rejoinTime = 75_000;

@@ -2,7 +2,7 @@ import type { Labels, NetworkResource, Node, Service, SwarmInfo, Task } from '..
 import { groupBy } from '../formats/collections';
 import type { Message } from '../formats/message';
 import { memoizeByObject } from '../simulation/runtime/once';
-import { hostnameOf } from './finding';
+import { hostnameOf } from './swarm-problem';
 
 /** A swarm's state as read from one manager. A list is absent if it couldn't be read. */
 export interface Observation {
@@ -32,7 +32,7 @@ export interface Observation {
   readonly unrunnableChecks?: ReadonlyMap<string, string> | undefined;
   /** The hidden values of the images' own variables. No quoted output may show them. */
   readonly imageCredentials?: readonly string[] | undefined;
-  /** True if nobody reads the findings' evidence, so that it needn't quote a task's error. Hiding credentials is slow. */
+  /** True if nobody reads the problems' evidence, so that it needn't quote a task's error. Hiding credentials is slow. */
   readonly skipsQuotes?: boolean | undefined;
   /** The time at which the queried engine started. */
   readonly started?: string | undefined;

@@ -3,12 +3,12 @@
 import type { Service } from '../api';
 import { groupBy } from '../formats/collections';
 import { memoizeByObject } from '../simulation/runtime/once';
-import type { SwarmProblem } from './finding';
-import { bySeverity } from './finding';
 import { writtenSources } from './fixes';
 import type { Observation } from './observation';
 import { byID } from './observation';
 import { peersUsedBy } from './peers';
+import type { SwarmProblem } from './swarm-problem';
+import { bySeverity } from './swarm-problem';
 
 /**
  * Sorts findings about services: the worst first, and a service before those that name it in their settings or their

@@ -1,6 +1,6 @@
 import type { Node, Platform, Task } from '../api';
 import { normalizeArchitecture } from '../simulation/swarm/scheduler/filters';
-import { shortList } from './finding';
+import { shortList } from './swarm-problem';
 
 const textOf = ({ OS, Architecture }: Platform): string =>
   [OS, normalizeArchitecture(Architecture)].filter(Boolean).join('/');

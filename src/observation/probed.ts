@@ -2,7 +2,7 @@
 
 import type { NetworkResource, Node } from '../api';
 import type { Message } from '../formats/message';
-import type { Subject } from './finding';
+import type { Subject } from './swarm-problem';
 /** The label of a probe's temporary objects. Its value is their name, which is new for each run. */
 export const probeLabel = 'swarmscope.probe';
 

@@ -41,7 +41,7 @@ export interface Judgement<One extends Problem = Problem> {
   /** False if a report gives it no entry, except among the reasons of `--verbose`. */
   readonly isListed: boolean;
   /** The mistakes in the files that are known to cause it. */
-  readonly mistakes?: readonly Problem[] | undefined;
+  readonly fileProblems?: readonly Problem[] | undefined;
   /** The comment that would accept just this harm. */
   readonly acceptingComment?: string | undefined;
   /** The line of the comment that has accepted it. */

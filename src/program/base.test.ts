@@ -236,7 +236,7 @@ describe('check --base', () => {
     expect(out + err).toContain('1 older problem remains.');
   });
 
-  it('takes a finding for old if a mistake of syntax has only hidden it', async () => {
+  it('takes a problem for old if a mistake of syntax has only hidden it', async () => {
     const { check, write } = makeChange(one(`${old}  [`), one(old));
     expect((await check()).status).toBe(0);
 

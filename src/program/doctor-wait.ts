@@ -5,7 +5,7 @@ import { isCrash } from '../diagnosis/wait';
 import type { Message } from '../formats/message';
 import { english } from '../formats/message';
 import { escapeCiCommands, oneLine } from '../formats/one-line';
-import { shortList } from '../observation/finding';
+import { shortList } from '../observation/swarm-problem';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import type { Examination } from '../trials/doctor/report';
@@ -72,7 +72,7 @@ function changeLog(seconds: () => string): (look: PollResult) => void {
     for (const entry of look) {
       const { service, state } = entry;
       if (state.kind === 'well') crashing.delete(service.ID);
-      else if (state.findings.some((finding) => isCrash(finding) && finding.severity !== 'note'))
+      else if (state.problems.some((problem) => isCrash(problem) && problem.severity !== 'note'))
         crashing.add(service.ID);
 
       if (!crashing.has(service.ID)) print(service.ID, lineOf(entry));

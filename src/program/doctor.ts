@@ -121,13 +121,13 @@ async function wait(
   urls: readonly URL[],
 ): Promise<Examination> {
   const isSilenced = await readProjectSilences(stack);
-  const excuses: Excuse = async (finding, wasFailing) =>
-    isAccepted({ ...finding, stack }, gate.accept) || (wasFailing && isSilenced(finding));
+  const excuses: Excuse = async (problem, wasFailing) =>
+    isAccepted({ ...problem, stack }, gate.accept) || (wasFailing && isSilenced(problem));
 
   const report = await waitWithProgress(values, stack, { ...limits, excuses }, urls);
   return dropSilenced(
     report,
-    async (finding) => finding.severity !== 'error' && finding.code !== dataLeftBehind.code && isSilenced(finding),
+    async (problem) => problem.severity !== 'error' && problem.code !== dataLeftBehind.code && isSilenced(problem),
   );
 }
 
@@ -143,8 +143,8 @@ async function examine(values: Values, stack: string | undefined): Promise<Exami
       stack,
       await whileTrying(() => connectionsIn({ cluster, stack, host: nodeTimers })),
     );
-    const findings = await withTriedRepairs({ findings: found.findings, cluster, host: nodeTimers });
-    const report = await dropSilenced({ ...found, findings }, await readProjectSilences(stack, cluster));
+    const problems = await withTriedRepairs({ problems: found.problems, cluster, host: nodeTimers });
+    const report = await dropSilenced({ ...found, problems }, await readProjectSilences(stack, cluster));
     return values['what-if'] ? addWhatIf(report, async () => cluster, stack) : report;
   }
   const { swarm, diagnosis } = await withSwarm(values, async (client) => {

@@ -8,8 +8,8 @@ import { LiveConnections } from '../views/connections/live-connections';
 import { tryLiveConnections } from '../views/connections/live-trial';
 import { findAsker } from '../views/dns/model/asker';
 import { Directory } from '../views/dns/model/directory';
-import { explainDnsReply } from '../views/dns/model/finding';
-import type { Finding, Question, Target } from '../views/dns/protocol';
+import { explainDnsReply } from '../views/dns/model/explanation';
+import type { Explanation, Question, Target } from '../views/dns/protocol';
 import { queryContextOf } from '../views/dns/queries';
 import { ClusterModel } from '../views/model/cluster-model';
 
@@ -43,7 +43,7 @@ async function tryConnections(client: EngineClient, model: ClusterModel) {
   return tried;
 }
 
-function formatFinding({ sentence, targets, causes }: Finding): string {
+function formatFinding({ sentence, targets, causes }: Explanation): string {
   const addresses = targets.flatMap((target) => [
     `  ${formatTarget(target)}`,
     ...(target.behind ?? []).map((task) => `    ${formatTarget(task)}`),

@@ -8,7 +8,7 @@ import { english } from '../formats/message';
 import { oneLineIn } from '../formats/one-line';
 import { quoteIfNeeded } from '../formats/words';
 import { findComposeFile } from '../from-compose/compose-file';
-import { shortList } from '../observation/finding';
+import { shortList } from '../observation/swarm-problem';
 import type { FolderEntry, ProjectDisk } from '../stack/project/disk';
 import type { OpenedStack } from '../stack/project/open';
 import { isUnsure } from '../stack/project/open';

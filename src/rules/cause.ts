@@ -3,7 +3,7 @@ import type { Trouble } from '../api';
 import type { Message } from '../formats/message';
 import type { Level } from '../problems/judgement';
 import type { Symptom } from '../problems/problem';
-import type { FileProblem } from '../stack/checks/diagnostic';
+import type { FileProblem } from '../stack/checks/file-problem';
 import type { FileRules } from './in-files';
 import type { SwarmRules } from './in-swarm';
 import type { CopyRules } from './on-copy';
@@ -82,7 +82,7 @@ export interface Cause extends FileRules, CopyRules, SwarmRules {
   readonly isConvertible?: true;
   /** True if the engine refuses the deployment because of an object that the swarm has. */
   readonly clashesWithSwarm?: true;
-  /** True if two findings are repeats only if they quote the same value, as for unknown keys. */
+  /** True if two problems are repeats only if they quote the same value, as for unknown keys. */
   readonly differsByValue?: true;
   /** Words several problems of one file in a sentence that lists their `names`. */
   readonly sumUp?: (names: readonly string[], same: readonly FileProblem[]) => Message;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findingsOf, isReported } from './check/testing/findings';
+import { isReported, problemsOf } from './check/testing/problems';
 
 it.each([
   [[], true],
@@ -35,11 +35,11 @@ it.each([
 it.each([
   ['mc ready local', 1],
   ['curl -f http://localhost:9000/minio/health/live', 0],
-])('members of MinIO with the check %j get %i findings, and their range is no unknown name', (test, count) => {
+])('members of MinIO with the check %j get %i problems, and their range is no unknown name', (test, count) => {
   const member = { image: 'minio/minio', command: 'server http://tasks.store{1...2}/data', healthcheck: { test } };
   const stack = { services: { store1: member, store2: member } };
-  expect(findingsOf('health-check-cycle', stack)).toHaveLength(count);
-  expect(findingsOf('unknown-name', stack)).toEqual([]);
+  expect(problemsOf('health-check-cycle', stack)).toHaveLength(count);
+  expect(problemsOf('unknown-name', stack)).toEqual([]);
 });
 
 const zookeeper = { environment: ['ZOO_SERVERS=server.1=a:2888:3888 server.2=b:2888:3888 server.3=c:2888:3888'] };
@@ -57,12 +57,12 @@ it.each([
   ['elasticsearch:8.18.0', 'curl -f localhost:9200/_cluster/health', 3, 1, search],
   ['elasticsearch:8.18.0', 'curl -f localhost:9200/_cluster/health?local=true', 3, 0, search],
   ['apache/kafka', 'kafka-topics.sh --bootstrap-server localhost:9092 --list', 3, 1, kafka],
-])('%s with the check %j on %i of three members gets %i findings', (image, test, checked, count, settings) => {
+])('%s with the check %j on %i of three members gets %i problems', (image, test, checked, count, settings) => {
   const members = ['a', 'b', 'c'].map((name, at) => [
     name,
     { image, ...settings, ...(at < checked && { healthcheck: { test } }) },
   ]);
-  expect(findingsOf('health-check-cycle', { services: Object.fromEntries(members) })).toHaveLength(count);
+  expect(problemsOf('health-check-cycle', { services: Object.fromEntries(members) })).toHaveLength(count);
 });
 
 it.each([

@@ -49,19 +49,19 @@ type QuickRule = (facts: FileFacts, report: Report) => void;
 /** A rule that may take long yields regularly, so that the editor stays responsive. */
 type LongRule = (facts: FileFacts, report: Report) => Generator<void>;
 
-/** Adds the findings of one cause to its report. */
+/** Adds the problems of one cause to its report. */
 export type FileRule = QuickRule | LongRule;
 
 export interface FileRules {
   /** Runs on files that could be parsed. */
   readonly inFiles?: FileRule;
-  /** Reports why Docker refuses to load the files. It runs first, on any file, and nothing silences its findings. */
+  /** Reports why Docker refuses to load the files. It runs first, on any file, and nothing silences its problems. */
   readonly inRefusedFiles?: FileRule;
 
   /** True if `inFiles` runs after all other rules, because it skips the services whose errors they explain. */
   readonly runsLast?: true;
   /** True if `inFiles` is slow enough to be skipped when the user ignores the cause. */
   readonly isSlowInFiles?: true;
-  /** The key with which Compose may add what a finding misses. No rule follows it, so the finding is then left out. */
+  /** The key with which Compose may add what a problem misses. No rule follows it, so the problem is then left out. */
   readonly mayBeSolvedBy?: 'include' | 'extends';
 }

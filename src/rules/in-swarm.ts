@@ -1,10 +1,10 @@
 // The signatures of the rules about a running swarm. A rule finds only its own cause, and the runner adds the code.
 import type { Service } from '../api';
-import type { ServiceProblem, SwarmProblem } from '../observation/finding';
 import type { RepeatedError } from '../observation/logged-errors';
 import type { Observation } from '../observation/observation';
 import type { ProbedNetwork } from '../observation/probed';
 import type { ServiceView } from '../observation/slots';
+import type { ServiceProblem, SwarmProblem } from '../observation/swarm-problem';
 import type { ClusterView } from '../stack/checks/cluster/cluster-view';
 import type { PlainContainer } from '../stack/checks/cluster/manager-facts';
 

@@ -1,7 +1,7 @@
 // What a trial hands to the rules, and the problems that they make of it.
 import type { Service } from '../api';
 import type { Message } from '../formats/message';
-import { shortList } from '../observation/finding';
+import { shortList } from '../observation/swarm-problem';
 import type { Problem } from '../problems/problem';
 import type { ImageDefinition } from '../simulation/daemon/images/definition';
 import type { StoredService } from '../simulation/swarm/objects';

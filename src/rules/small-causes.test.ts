@@ -19,7 +19,7 @@ it('names the services that hold the memory that a pending task needs', async ()
   await swarm.create('late', reserving(0.5));
   await swarm.pass(30);
 
-  const [pending] = diagnose(await readObservation(swarm.client)).findings;
+  const [pending] = diagnose(await readObservation(swarm.client)).problems;
   expect(pending?.evidence.map(english).join()).toMatch(
     /hold reservations on swarm-1: large \([^)]+\), small \([^)]+\)\./,
   );
@@ -52,8 +52,8 @@ it.each([
     await swarm.pass(30);
 
     const seen = await readObservation(swarm.client);
-    const { findings } = diagnose({ ...seen, nodes: withEngines(seen.nodes ?? [], { 'swarm-2': version }) });
-    expect(findings.filter(({ code }) => code === 'engine-fault')).toHaveLength(count);
-    expect(troubles(findings)).toEqual([]);
+    const { problems } = diagnose({ ...seen, nodes: withEngines(seen.nodes ?? [], { 'swarm-2': version }) });
+    expect(problems.filter(({ code }) => code === 'engine-fault')).toHaveLength(count);
+    expect(troubles(problems)).toEqual([]);
   },
 );

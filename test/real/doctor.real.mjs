@@ -1,4 +1,4 @@
-// Checks the findings of `doctor` on a real swarm against the output of the real `docker`.
+// Checks the problems of `doctor` on a real swarm against the output of the real `docker`.
 import assert from 'node:assert/strict';
 import { until } from '../ui/until.mjs';
 
@@ -20,7 +20,7 @@ export default async function test(swarm, step) {
     JSON.parse((await swarm.swarmscope('doctor', '--format', 'json', ...args)).out).findings.filter(
       ({ severity }) => severity !== 'note',
     );
-  const findingOf = (code, subject) =>
+  const problemOf = (code, subject) =>
     until(async () => (await troubles()).find((found) => found.code === code && found.subject === subject), code);
   const runFix = ({ fix }, node = swarm.nodes[0]) => {
     const [program, ...args] = fix.split('\n')[1].split(' ');
@@ -49,9 +49,9 @@ export default async function test(swarm, step) {
       await until(async () => ![undefined, home].includes(await nodeOf('store')), 'the move');
       await swarm.docker('node', 'update', '--availability', 'active', home);
       assert.match((await exec('store', 'cat /data/file')).err, /No such file/);
-      const finding = await findingOf('data-left-behind', 'store');
-      assert.match(finding.message, new RegExp(`from ${home} to ${await nodeOf('store')}`));
-      await runFix(finding);
+      const problem = await problemOf('data-left-behind', 'store');
+      assert.match(problem.message, new RegExp(`from ${home} to ${await nodeOf('store')}`));
+      await runFix(problem);
       await until(async () => (await nodeOf('store')) === home, 'the way back');
       assert.match((await exec('store', 'cat /data/file')).out, /precious/);
       assert.deepEqual(await troubles(), []);
@@ -64,9 +64,9 @@ export default async function test(swarm, step) {
       await swarm.deploy('shop', shop('front'));
       await swarm.replicas('shop_db', '1/1');
       assert.match((await exec('shop_api', 'wget -qO- $DB_URL')).err, /bad address 'db'/);
-      const [finding, ...others] = await troubles('shop');
-      assert.deepEqual([finding.code, others], ['broken-connection', []]);
-      assert.match(`${finding.message} ${finding.evidence}`, /shop_api → db:80.*share no network.*copy/);
+      const [problem, ...others] = await troubles('shop');
+      assert.deepEqual([problem.code, others], ['broken-connection', []]);
+      assert.match(`${problem.message} ${problem.evidence}`, /shop_api → db:80.*share no network.*copy/);
       await swarm.deploy('shop', shop('front, back'));
       await until(async () => (await exec('shop_api', 'wget -qO- $DB_URL')).status === 0, 'an answer of db');
       assert.deepEqual(await troubles('shop'), []);
@@ -82,10 +82,10 @@ export default async function test(swarm, step) {
       await until(async () => (await tasksOf('orders', '{{.Error}}')).match(/non-zero/g)?.length === 2, 'two failures');
       await create('queue', '--network', 'shop_back', 'acme/db:1');
       await swarm.replicas('queue', '1/1');
-      const finding = await findingOf('crash-loop', 'orders');
-      assert.match(finding.fix, /while queue was down/);
+      const problem = await problemOf('crash-loop', 'orders');
+      assert.match(problem.fix, /while queue was down/);
       assert.equal(await tasksOf('orders', '{{.ID}}', '-f', 'desired-state=running'), '');
-      await runFix(finding);
+      await runFix(problem);
       assert.equal((await exec('orders', 'wget -qO- http://queue')).status, 0);
     },
   );
@@ -99,14 +99,14 @@ export default async function test(swarm, step) {
     await node.shell(`ip link add ${link} type vxlan id ${number} dstport 4789`);
     await create('blocked', '--network', 'stale', '--constraint', 'node.hostname==swarm-2', 'acme/web:1');
     await until(async () => (await tasksOf('blocked', '{{.Error}}')).includes('file exists'), 'the error');
-    await runFix(await findingOf('start-failed', 'blocked'), node);
+    await runFix(await problemOf('start-failed', 'blocked'), node);
     await swarm.replicas('blocked', '1/1');
   });
 
-  await step('doctor reports two services whose health checks wait for each other as one finding', async () => {
+  await step('doctor reports two services whose health checks wait for each other as one problem', async () => {
     await swarm.deploy('pair', pair);
-    const finding = await findingOf('mutual-wait', 'pair_a');
-    assert.match(finding.message, /pair_a, pair_b/);
+    const problem = await problemOf('mutual-wait', 'pair_a');
+    assert.match(problem.message, /pair_a, pair_b/);
     assert.equal((await troubles('pair')).length, 1);
     for (const service of ['pair_a', 'pair_b']) await swarm.replicas(service, '0/1');
   });

@@ -8,8 +8,8 @@ import { readObservation } from '../read';
 import type { TestSwarm } from '../testing/swarm';
 import { intercepted, testSwarm, troubles, withEngines } from '../testing/swarm';
 import { queryDnsFromJob } from './ask';
-import { judgeProbe } from './findings';
 import { planProbe, probe } from './probe';
+import { judgeProbe } from './problems';
 
 const timeOf = (swarm: TestSwarm) => ({ pause: (milliseconds: number) => swarm.pass(milliseconds / 1_000) });
 const probed = async (
@@ -38,9 +38,9 @@ describe('the network probe', () => {
     const swarm = await testSwarm();
     await swarm.client.lab.addFault(fault);
     await swarm.pass(30);
-    const { matrix, findings } = await probed(swarm);
+    const { matrix, problems } = await probed(swarm);
     expect(matrix.cells.map(String)).toEqual([`ok,ok,${step}`, `ok,ok,${step}`, `${step},${step},ok`]);
-    expect(troubles(findings)).toEqual([expect.stringMatching(pattern)]);
+    expect(troubles(problems)).toEqual([expect.stringMatching(pattern)]);
     expect(await objectsOf(swarm.client)).toEqual(['ingress']);
   });
 
@@ -51,7 +51,7 @@ describe('the network probe', () => {
       if (JSON.stringify(body ?? '').includes('NET_RAW')) throw new Error('forbidden');
     });
 
-    expect(troubles((await probed(swarm, {}, client)).findings)).toEqual([expect.stringMatching(/4789.*checksums/)]);
+    expect(troubles((await probed(swarm, {}, client)).problems)).toEqual([expect.stringMatching(/4789.*checksums/)]);
     expect(await objectsOf(swarm.client)).toEqual(['ingress']);
   });
 
@@ -67,8 +67,8 @@ describe('the network probe', () => {
       await swarm.client.lab.addFault({ kind: 'no ipvs', node });
       await swarm.pass(30);
 
-      const { findings } = await probed(swarm);
-      expect(findings.map(({ code, command }) => [code, command !== undefined])).toEqual([['no-ipvs', isSafe]]);
+      const { problems } = await probed(swarm);
+      expect(problems.map(({ code, command }) => [code, command !== undefined])).toEqual([['no-ipvs', isSafe]]);
     },
   );
 
@@ -76,11 +76,11 @@ describe('the network probe', () => {
     const swarm = await testSwarm();
     const healthy = await probed(swarm, { published: 18_080 });
     expect([healthy.matrix.virtualIP.join(), healthy.matrix.mesh?.nodes.join()]).toEqual(['ok,ok,ok', 'ok,ok,ok']);
-    expect(healthy.findings).toEqual([]);
+    expect(healthy.problems).toEqual([]);
     await swarm.client.lab.addFault({ kind: 'no ipvs', node: 'swarm-2' });
     const sick = await probed(swarm, { published: 18_080 });
     expect([sick.matrix.virtualIP.join(), sick.matrix.mesh?.nodes.join()]).toEqual(['ok,refused,ok', 'ok,refused,ok']);
-    expect(troubles(sick.findings)).toEqual([expect.stringMatching(/^error no-ipvs swarm-2.*dnsrr.*modprobe/)]);
+    expect(troubles(sick.problems)).toEqual([expect.stringMatching(/^error no-ipvs swarm-2.*dnsrr.*modprobe/)]);
     const created: ServiceSpec[] = [];
     const client = intercepted(swarm.client, ({ body }) => body && created.push(body as ServiceSpec));
     const { matrix, unchecked } = await probed(swarm, {}, client);
@@ -97,8 +97,8 @@ describe('the network probe', () => {
       const swarm = await testSwarm();
       await swarm.network('safe', undefined, { Options: { encrypted: '' } });
       await swarm.client.lab.addFault({ kind: 'cut', node: 'swarm-3', plane });
-      const { matrix, findings } = await probed(swarm, { network: 'safe', published: 18_080 });
-      expect(findings.map(({ code, subject }) => [code, subject.name])).toEqual([[code, 'swarm-3']]);
+      const { matrix, problems } = await probed(swarm, { network: 'safe', published: 18_080 });
+      expect(problems.map(({ code, subject }) => [code, subject.name])).toEqual([[code, 'swarm-3']]);
       expect(matrix.mesh?.nodes.join()).toBe(mesh);
       expect(await objectsOf(swarm.client)).toEqual(['ingress', 'safe']);
     },
@@ -110,8 +110,8 @@ describe('the network probe', () => {
     await swarm.client.lab.addFault({ kind: 'cut', node: 'swarm-3', plane: 'esp' });
     const plan = planProbe(await readObservation(swarm.client), { network: 'safe' });
     const nodes = withEngines(plan.nodes, { 'swarm-3': '29.1.3' });
-    const { findings } = await probe(swarm.client, { ...plan, nodes }, timeOf(swarm));
-    expect(findings.map(({ code }) => code)).toEqual(['engine-fault']);
+    const { problems } = await probe(swarm.client, { ...plan, nodes }, timeOf(swarm));
+    expect(problems.map(({ code }) => code)).toEqual(['engine-fault']);
   });
 
   it('the probe reports a failing routing mesh or virtual IP although all paths between nodes work', async () => {
@@ -119,8 +119,8 @@ describe('the network probe', () => {
     const cells = plan.nodes.map(() => plan.nodes.map(() => 'ok' as const));
     const mesh = { port: 80, nodes: ['silent', 'partly', 'ok'] } as const;
     const matrix = { network: '', nodes: [], cells, virtualIP: ['silent', 'ok', 'ok'], mesh } as const;
-    const findings = judgeProbe(plan, matrix, () => false);
-    expect(findings.map(({ code, subject }) => `${code} ${subject.name}`)).toEqual([
+    const problems = judgeProbe(plan, matrix, () => false);
+    expect(problems.map(({ code, subject }) => `${code} ${subject.name}`)).toEqual([
       'vip-failed swarm-1',
       'mesh-failed swarm-2',
     ]);
@@ -134,8 +134,8 @@ describe('the network probe', () => {
     await swarm.pass(5);
     const created: ServiceSpec[] = [];
     const client = intercepted(swarm.client, ({ body }) => body && created.push(body as ServiceSpec));
-    const { matrix, findings, unchecked } = await probed(swarm, { network: 'front' }, client);
-    expect([matrix.nodes, matrix.cells.join(), findings]).toEqual([['swarm-1', 'swarm-3'], 'ok,ok,ok,ok', []]);
+    const { matrix, problems, unchecked } = await probed(swarm, { network: 'front' }, client);
+    expect([matrix.nodes, matrix.cells.join(), problems]).toEqual([['swarm-1', 'swarm-3'], 'ok,ok,ok,ok', []]);
     expect(english(unchecked[0]!)).toContain('swarm-2');
     expect(created).toMatchObject([
       { TaskTemplate: { ContainerSpec: { User: '65534:65534', CapabilityDrop: ['ALL'] } } },
@@ -160,7 +160,7 @@ describe('the network probe', () => {
     await expect(probed(swarm, {}, client)).rejects.toThrow(/docker service rm .*; docker network rm/);
     await swarm.pass(200);
     expect((await client.tasks.list()).map(({ Status }) => Status.State)).toEqual(['complete']);
-    expect(troubles(diagnose(await readObservation(client)).findings)).toEqual([
+    expect(troubles(diagnose(await readObservation(client)).problems)).toEqual([
       expect.stringMatching(/^warning probe-leftovers/),
     ]);
   });

@@ -5,8 +5,6 @@ import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, orInEditor, say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
-import type { Diagnosis } from '../../observation/finding';
-import { hostnameOf, shortList, verbatim } from '../../observation/finding';
 import { LogReader, logRequestOf, textsOf } from '../../observation/logs';
 import { restartLosesQuorum } from '../../observation/nodes';
 import type { Observation } from '../../observation/observation';
@@ -14,11 +12,13 @@ import { isEncrypted, isRunning, takesTasks } from '../../observation/observatio
 import { probeLifetime } from '../../observation/probed';
 import { forEachConcurrently } from '../../observation/requests';
 import { subnetUses } from '../../observation/subnets';
+import type { Diagnosis } from '../../observation/swarm-problem';
+import { hostnameOf, shortList, verbatim } from '../../observation/swarm-problem';
 import { stripPrefixLength } from '../../simulation/network/address';
-import type { Cell } from './findings';
-import { judgeProbe } from './findings';
 import type { Pings } from './ping';
 import { pingTargets } from './ping';
+import type { Cell } from './problems';
+import { judgeProbe } from './problems';
 import type { Balancer, BalancerOutcome, Round } from './script';
 import { lastRound, probeScript, serverPort } from './script';
 import type { RunOptions } from './temporary';
@@ -369,6 +369,6 @@ function resultOf(plan: ProbePlan, members: readonly Member[], pings?: Pings): P
   const measured = members.flatMap(({ round }, from) =>
     members.flatMap(({ address }, to) => (cells[from]?.[to] === 'large' && round?.largestMtu(address)) || []),
   );
-  const findings = judgeProbe(plan, matrix, worksPlain, measured.length > 0 ? Math.min(...measured) : undefined, pings);
-  return { matrix, findings, unchecked };
+  const problems = judgeProbe(plan, matrix, worksPlain, measured.length > 0 ? Math.min(...measured) : undefined, pings);
+  return { matrix, problems, unchecked };
 }

@@ -120,9 +120,9 @@ export async function belongings({ client }: Swarm) {
 export async function commandOf({ steps, code, words = {}, managers }: Case, before: readonly Step[] = []) {
   const swarm = await swarmWithShell(managers);
   await take(swarm, [...before, ...steps, 40]);
-  const { findings } = await fullReport({ swarm: await readForReport(swarm.client), host: nodeTimers });
-  const { command, fix } = findings.find((finding) => finding.code === code) ?? {};
-  expect(command, troubles(findings).join('\n')).toBeDefined();
+  const { problems } = await fullReport({ swarm: await readForReport(swarm.client), host: nodeTimers });
+  const { command, fix } = problems.find((finding) => finding.code === code) ?? {};
+  expect(command, troubles(problems).join('\n')).toBeDefined();
   return { swarm, fix: english(fix!), command: command!.replace(/\b[A-Z]{4,}\b/g, (word) => words[word] ?? word) };
 }
 
@@ -133,9 +133,9 @@ export async function expectSite(swarm: Swarm): Promise<void> {
 export async function expectWell(swarm: Swarm, code: string): Promise<void> {
   await swarm.pass(120);
   const seen = await readObservation(swarm.client);
-  const { findings } = reportOf(seen);
-  expect(troubles(findings)).toEqual([]);
-  expect(findings.map((finding) => finding.code)).not.toContain(code);
+  const { problems } = reportOf(seen);
+  expect(troubles(problems)).toEqual([]);
+  expect(problems.map((finding) => finding.code)).not.toContain(code);
   for (const service of seen.services!)
     expect(stateOf(service, tasksByService(seen).get(service.ID) ?? [], seen).kind).toBe('well');
 }

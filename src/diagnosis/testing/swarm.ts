@@ -4,7 +4,7 @@ import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
 import type { Transport, TransportRequest } from '../../client/transport';
 import { english } from '../../formats/message';
-import type { SwarmProblem } from '../../observation/finding';
+import type { SwarmProblem } from '../../observation/swarm-problem';
 import type { ClusterConfig } from '../../simulation/engine/config';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 

@@ -1,7 +1,7 @@
 // Opens the workspace's projects, and applies the names and choices that the editor remembers.
 import * as vscode from 'vscode';
 import { formatMessage } from '../../formats/message';
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import type { OpenedStack } from '../../stack/project/open';
 import { isUnsure } from '../../stack/project/open';
 import { leftOutLines } from '../../stack/project/text';

@@ -9,7 +9,7 @@ import { trials } from '../thread/trials';
 import { showError } from '../ui/errors';
 import { setTabIcon } from '../ui/older-editors';
 import type { Command } from './command';
-import type { Findings } from './forecast-text';
+import type { ForecastFacts } from './forecast-text';
 
 export const linkTo = (command: string, argument: object): string =>
   `command:swarmscope.${command}?${encodeURIComponent(JSON.stringify([argument]))}`;
@@ -67,7 +67,12 @@ export const presentTime = (): string =>
   new Date().toLocaleString(vscode.env.language, { dateStyle: 'medium', timeStyle: 'short' });
 
 /** Shows a whole forecast. Its button closes the page, and calls `apply`. */
-export function showChangePage(app: App, question: string, findings: Findings, apply: () => Promise<unknown>): void {
+export function showChangePage(
+  app: App,
+  question: string,
+  findings: ForecastFacts,
+  apply: () => Promise<unknown>,
+): void {
   const panel = openPlanPanel(t('Forecast of the change to {0}', findings.swarm), {
     viewColumn: vscode.ViewColumn.Active,
   });

@@ -1,6 +1,6 @@
 import type { EngineClient } from '../../client/engine-client';
-import { shortList } from '../../observation/finding';
 import { attachmentsOf } from '../../observation/observation';
+import { shortList } from '../../observation/swarm-problem';
 import type { Write } from '../../trials/run/prepared/prepare';
 import { prepareChange } from '../../trials/run/prepared/prepare';
 import { t } from '../../views/model/l10n';

@@ -94,16 +94,16 @@ class ChangeRun<T, R> {
   async #confirm(swarm: string, { proposal, cluster, changes, forecast }: Forecasted<T>): Promise<R | undefined> {
     const { question, deletesData } = this.intent;
     const warning = proposal.warning ?? this.intent.warning;
-    const findings = { swarm, changes, forecast, warning, deletesData, notes: proposal.notes };
+    const facts = { swarm, changes, forecast, warning, deletesData, notes: proposal.notes };
     const details = t('Show Details');
     // Enter presses the first button.
-    const buttons = isDangerous(findings) ? [details, this.#button] : [this.#button, details];
-    const detail = forecastText(findings);
+    const buttons = isDangerous(facts) ? [details, this.#button] : [this.#button, details];
+    const detail = forecastText(facts);
     const chosen = await vscode.window.showWarningMessage(question, { modal: true, detail }, ...buttons);
     if (chosen === this.#button) return this.#send(proposal);
 
     if (chosen === details)
-      showChangePage(this.app, question, findings, async () => {
+      showChangePage(this.app, question, facts, async () => {
         // A page may stay open for hours, and its forecast also rests on the specs that the change doesn't touch.
         const isOutdated = cluster && (await haveSpecsChanged(this.client, cluster));
         return isOutdated ? this.resume(proposal) : this.#send(proposal);

@@ -20,7 +20,7 @@ import { reportWaitIn } from '../stacks/trial-progress';
 import { trials } from '../thread/trials';
 import { notifyProgress } from '../ui/notify';
 import { knownObjects } from './change-texts';
-import type { Findings } from './forecast-text';
+import type { ForecastFacts } from './forecast-text';
 
 export interface CopyOptions extends Pick<PlanOptions, 'profile' | 'state' | 'onWait'> {
   readonly cluster: ClusterView;
@@ -43,7 +43,7 @@ export interface Proposal<T> {
 /** Returns undefined if the user cancels. When `signal` aborts, it stops waiting for registries, and still finishes. */
 export type Prepare<T> = (signal?: AbortSignal) => Promise<Proposal<T> | undefined>;
 
-export interface Forecasted<T> extends Pick<Findings, 'changes' | 'forecast'> {
+export interface Forecasted<T> extends Pick<ForecastFacts, 'changes' | 'forecast'> {
   readonly proposal: Proposal<T>;
   /** The swarm that the forecast rests on. */
   readonly cluster?: ClusterView;

@@ -14,7 +14,7 @@ import { editorText } from '../../views/model/editor-text';
 import { engineWords } from '../../views/model/forms/plain-words';
 import { t } from '../../views/model/l10n';
 
-export interface Findings {
+export interface ForecastFacts {
   readonly swarm: string;
   readonly changes: readonly Change[];
   /** The change's effects on a simulated copy, or the reason why they couldn't be checked. */
@@ -35,19 +35,23 @@ const openEnd = /[\w)]$/;
 
 const signs: Readonly<Record<Consequence['mood'], string>> = { bad: '✗', warn: '⚠', good: '✓', neutral: '•' };
 
-export function forecastReport(plan: JudgedPlan, { warning, deletesData }: Findings, isVerbose = false): PlanReport {
+export function forecastReport(
+  plan: JudgedPlan,
+  { warning, deletesData }: ForecastFacts,
+  isVerbose = false,
+): PlanReport {
   return reportOfPlan(plan, { words: editorText, deletion: deletesData ? warning : undefined, isVerbose });
 }
 
 /** True if Enter must not send the change: it does harm, or the copy can't show whether it does. */
-export function isDangerous(findings: Findings): boolean {
-  const { forecast } = findings;
-  return typeof forecast === 'string' || !forecastReport(forecast, findings).verdict.isSafe;
+export function isDangerous(facts: ForecastFacts): boolean {
+  const { forecast } = facts;
+  return typeof forecast === 'string' || !forecastReport(forecast, facts).verdict.isSafe;
 }
 
 /** Returns the swarm and the change in one line, and then the worst consequences. */
-export function forecastText(findings: Findings): string {
-  const all = consequencesIn(findings);
+export function forecastText(facts: ForecastFacts): string {
+  const all = consequencesIn(facts);
   const lines = all.slice(0, maxConsequences).map(({ mood, text, others }) => {
     const shown = shortened(oneLine(engineWords(text)), maxLengths.consequence);
     return others ? `${signs[mood]} ${shown.replace(openEnd, '$&.')} ${others}` : `${signs[mood]} ${shown}`;
@@ -56,18 +60,18 @@ export function forecastText(findings: Findings): string {
   const rest = all.slice(maxConsequences).filter(({ mood }) => mood !== 'good').length;
   if (rest > 0) lines.push(t('Show Details has {0} more.', rest));
 
-  const { swarm, changes, notes = [] } = findings;
+  const { swarm, changes, notes = [] } = facts;
   const change = t('On the real swarm {0}: {1}', swarm, changeSummary(changes));
   const start = notes.length > 0 ? t('{0} ({1})', change, notes.join('; ')) : change;
   return [oneLine(start), ...lines].join('\n\n');
 }
 
-function consequencesIn(findings: Findings): Consequence[] {
-  const { forecast, warning, deletesData } = findings;
+function consequencesIn(facts: ForecastFacts): Consequence[] {
+  const { forecast, warning, deletesData } = facts;
   const warned = (text: string | undefined): Consequence[] => (text ? [{ mood: 'warn', text, others: undefined }] : []);
   if (typeof forecast === 'string') return [...warned(warning), ...warned(t('Not checked: {0}', shownText(forecast)))];
 
-  const found = consequencesOf(forecast, forecastReport(forecast, findings), editorText);
+  const found = consequencesOf(forecast, forecastReport(forecast, facts), editorText);
   const bad = found.findLastIndex(({ mood }) => mood === 'bad') + 1;
   return found.toSpliced(Math.min(bad, maxConsequences - 1), 0, ...warned(deletesData ? undefined : warning));
 }

@@ -1,6 +1,6 @@
 // Docker moves no running task to a node that comes back. Only a restart of its service spreads the tasks again.
 import * as vscode from 'vscode';
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import { t } from '../../views/model/l10n';
 import { hostname } from '../../views/model/rows/node-rows';
 import { listUnevenServices } from '../../views/model/uneven-services';

@@ -3,7 +3,7 @@ import type { Message } from '../../formats/message';
 import { formatMessage } from '../../formats/message';
 import { escapeEachLine, oneLine } from '../../formats/one-line';
 import type { TriedConversion } from '../../from-compose/summary';
-import { describeSources, describeVerdict, listChanges, listFindings } from '../../from-compose/summary';
+import { describeSources, describeVerdict, listChanges, listResultSections } from '../../from-compose/summary';
 import { t } from '../../views/model/l10n';
 
 const sentence = (message: Message): string => escapeMarkdown(oneLine(formatMessage(message, t)));
@@ -33,7 +33,7 @@ export function writeStepsPage(conversion: TriedConversion, stackFile: string): 
     escapeMarkdown(t('Save {0}. Then do these steps on a manager, in the Compose file’s folder.', stackFile)),
     ...numbered,
     sentence(describeVerdict(conversion)),
-    ...listFindings(conversion).flatMap(({ title, items }) => section(sentence(title), bullets(items))),
+    ...listResultSections(conversion).flatMap(({ title, items }) => section(sentence(title), bullets(items))),
     ...section(t('What a swarm can’t do'), bullets(losses)),
     ...section(t('What has changed'), bullets(listChanges(conversion))),
     sentence(describeSources(conversion)),

@@ -25,7 +25,7 @@ async function open(services: Services) {
   const diagnose = async () => {
     const swarm = await readForReport(client, {});
     const report = await fullReport({ swarm, state: await client.lab.state(), host: nodeTimers });
-    const watch = new ReportWatch(model, swarm, report.findings);
+    const watch = new ReportWatch(model, swarm, report.problems);
     return { report, watch, ...toPageReport({ model } as App, report, swarm) };
   };
   const pass = async (milliseconds = 120_000) => {
@@ -38,7 +38,7 @@ async function open(services: Services) {
 it('advice for a stack is a button, and names no command or option of swarmscope', async () => {
   const { client, model, diagnose } = await open({ web: { image: 'ngnix:1.27' }, db: postgres() });
   const { report, page, links } = await diagnose();
-  expect(report.findings.map(({ command }) => command)).toEqual([
+  expect(report.problems.map(({ command }) => command)).toEqual([
     'swarmscope plan --stack s FILE',
     'docker node promote NODE OTHER',
     'swarmscope export s',

@@ -2,8 +2,8 @@ import type { Observation, SwarmProblem } from '../../diagnosis';
 import type { Message } from '../../formats/message';
 import { oneLine } from '../../formats/one-line';
 import { placeText } from '../../formats/place';
-import { aboutService } from '../../observation/finding';
 import { byID } from '../../observation/observation';
+import { aboutService } from '../../observation/swarm-problem';
 import { judgeSwarm } from '../../trials/doctor/judged';
 import type { Examination } from '../../trials/doctor/report';
 import { headlineOf, tablesOf } from '../../trials/doctor/sections';
@@ -38,15 +38,15 @@ export function toPageReport(
     return { id, label };
   };
   const byName = new Map(swarm.services?.map((service) => [service.Spec.Name, service]));
-  const linked = (message: Message, finding?: SwarmProblem): LinkedText =>
-    splitAtPlaces(messageLine(message), byName, finding?.subject.name).map((part) => {
+  const linked = (message: Message, problem?: SwarmProblem): LinkedText =>
+    splitAtPlaces(messageLine(message), byName, problem?.subject.name).map((part) => {
       if (typeof part === 'string') return part;
 
       const connection = { kind: 'upstream', host: '', ...part };
       return button(placeText(part.declaredIn), { command: 'swarmscope.openPlace', argument: { connection } });
     });
-  const linksOf = (finding: SwarmProblem): Button[] => {
-    const { subject, serviceIDs = [], question } = finding;
+  const linksOf = (problem: SwarmProblem): Button[] => {
+    const { subject, serviceIDs = [], question } = problem;
     const affected = [...new Set(serviceIDs)]
       .filter((id) => id !== subject.id)
       .flatMap((id) => byID(swarm.services, id) ?? []);
@@ -54,7 +54,7 @@ export function toPageReport(
     const ask = question && { command: 'swarmscope.askDns', argument: { connection: question } };
     return [
       ...(ask ? [button(t('Ask DNS'), ask)] : []),
-      ...remedyButtons(app, finding, byID(swarm.services, subject.id)).map(({ label, argument }) =>
+      ...remedyButtons(app, problem, byID(swarm.services, subject.id)).map(({ label, argument }) =>
         button(label, { command: remedyCommand, argument }),
       ),
       ...rows.map(({ kind, id, name }) =>
@@ -66,16 +66,16 @@ export function toPageReport(
   const judged = judgeSwarm(report);
   const page: PageReport = {
     headline: messageLine(headlineOf(judged)),
-    cards: report.findings.map((finding) => ({
-      severity: finding.severity,
-      badge: badges[finding.severity],
-      message: linked(finding.message, finding),
-      evidence: finding.evidence
-        .filter((line) => messageLine(line) !== messageLine(finding.message))
-        .map((line) => linked(line, finding)),
-      fix: linked(finding.fix, finding),
-      command: editorCommand(finding.command && oneLine(finding.command)),
-      links: linksOf(finding),
+    cards: report.problems.map((problem) => ({
+      severity: problem.severity,
+      badge: badges[problem.severity],
+      message: linked(problem.message, problem),
+      evidence: problem.evidence
+        .filter((line) => messageLine(line) !== messageLine(problem.message))
+        .map((line) => linked(line, problem)),
+      fix: linked(problem.fix, problem),
+      command: editorCommand(problem.command && oneLine(problem.command)),
+      links: linksOf(problem),
     })),
     tables: tablesOf(judged).map(({ title, header, rows, legend }) => ({
       title: messageLine(title),

@@ -1,7 +1,7 @@
 // Decides whether a diagnosis still describes the swarm that the editor shows.
 import type { Observation, SwarmProblem } from '../../diagnosis';
-import { hostnameOf } from '../../observation/finding';
 import { probeLabel } from '../../observation/probed';
+import { hostnameOf } from '../../observation/swarm-problem';
 import type { ClusterModel } from '../../views/model/cluster-model';
 import { observationOf } from '../../views/model/health';
 import { t } from '../../views/model/l10n';

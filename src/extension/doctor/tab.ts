@@ -114,7 +114,7 @@ export class DoctorTab implements Tab {
       const whole = await trials.run('fullReport', { swarm, state, host: timers, signal, readLogs });
       const diagnosis = await silenceInWorkspace(whole, swarm, signal);
       if (!signal.aborted) this.app.connections.showLogged(diagnosis.logged ?? []);
-      return { swarm, diagnosis, time, watch: new ReportWatch(model, swarm, whole.findings) };
+      return { swarm, diagnosis, time, watch: new ReportWatch(model, swarm, whole.problems) };
     });
     return this.#report;
   }

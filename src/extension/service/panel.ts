@@ -121,16 +121,16 @@ export class ServicePanel {
   }
 
   async #tryFix(finding: SwarmProblem, key: string): Promise<void> {
-    const { triedFinding } = await import('../doctor/tried-finding');
-    const { fix, command, mayRollBack } = await triedFinding(this.#app, finding);
+    const { triedProblem } = await import('../doctor/tried-problem');
+    const { fix, command, mayRollBack } = await triedProblem(this.#app, finding);
     if (this.#tried?.key === key) this.#tried.fix = { fix, command, mayRollBack };
     this.#draw();
   }
 
   #build(service: Service): ServicePage {
     const app = this.#app;
-    const finding = this.#findCause(service);
-    const buttons = finding ? remedyButtons(app, finding, service) : [];
+    const problem = this.#findCause(service);
+    const buttons = problem ? remedyButtons(app, problem, service) : [];
     const remedies = buttons.map((button) => ({ ...button, id: button.label, command: applyRemedy.id }));
 
     const offer = (action: PageAction) => {
@@ -144,7 +144,7 @@ export class ServicePanel {
       model: app.model,
       service,
       connections: app.connections.state,
-      finding,
+      problem,
       remedies,
       log: this.#log,
       offer,

@@ -52,7 +52,7 @@ export class StackQuickFixes implements vscode.CodeActionProvider {
     if (document.version !== version) return [];
     if (problems.length === 0) return repairs;
 
-    const isConvertible = problems.some(({ mistake }) => mistake && causeOf(mistake)?.isConvertible);
+    const isConvertible = problems.some(({ fileProblem }) => fileProblem && causeOf(fileProblem)?.isConvertible);
     const convert = offerCommand(t('Convert to a stack file'), 'swarmscope.convertComposeFile', document);
     const leave = offerCommand(t('This isn’t a stack file'), 'swarmscope.ignoreStackFile', document);
     const pages = offerPages(problems);
@@ -127,7 +127,7 @@ async function offerFixes(
     underlined.fixes
       .filter((fix) => (fix.isSecondChoice ?? false) === isSecondChoice)
       .map((fix, index) =>
-        offerFix(document, underlined, fix, index === 0 && !isSecondChoice && underlined.mistake !== undefined),
+        offerFix(document, underlined, fix, index === 0 && !isSecondChoice && underlined.fileProblem !== undefined),
       ),
   );
   return (await Promise.all(made)).flat();
@@ -136,7 +136,7 @@ async function offerFixes(
 /** Returns no action if the fix's file has changed since the check. */
 async function offerFix(
   document: vscode.TextDocument,
-  { diagnostic, mistake, texts }: UnderlinedProblem,
+  { diagnostic, fileProblem, texts }: UnderlinedProblem,
   fix: Fix,
   isPreferred = false,
 ): Promise<vscode.CodeAction[]> {
@@ -145,7 +145,7 @@ async function offerFix(
 
   const isOwn = step.file === pathOfUri(document.uri);
   const edited = isOwn ? document : await vscode.workspace.openTextDocument(fileBeside(document.uri, step.file));
-  if (!(isOwn && mistake) && edited.getText() !== texts.get(step.file)) return [];
+  if (!(isOwn && fileProblem) && edited.getText() !== texts.get(step.file)) return [];
 
   const place = isOwn ? '' : ` (${vscode.workspace.asRelativePath(edited.uri)})`;
   const action = new vscode.CodeAction(editorText(fix.title) + place, vscode.CodeActionKind.QuickFix);
@@ -157,7 +157,7 @@ async function offerFix(
 }
 
 const onePerCode = (problems: readonly UnderlinedProblem[]): UnderlinedProblem[] => [
-  ...new Map(problems.map((one) => [one.mistake?.code, one])).values(),
+  ...new Map(problems.map((one) => [one.fileProblem?.code, one])).values(),
 ];
 
 /** Returns the actions that silence each code with a comment. */
@@ -165,7 +165,7 @@ async function offerSilencing(
   document: vscode.TextDocument,
   problems: readonly UnderlinedProblem[],
 ): Promise<vscode.CodeAction[]> {
-  const silenceable = onePerCode(problems.filter(({ mistake }) => mistake && !mistake.isRefusal));
+  const silenceable = onePerCode(problems.filter(({ fileProblem }) => fileProblem && !fileProblem.isRefusal));
   if (silenceable.length === 0) return [];
 
   const { version } = document;
@@ -174,7 +174,7 @@ async function offerSilencing(
   if (!lines) return [];
 
   const made = silenceable.flatMap((one) =>
-    (one.mistake ? silencingFixes(text, lines, one.mistake) : []).map((fix) => offerFix(document, one, fix)),
+    (one.fileProblem ? silencingFixes(text, lines, one.fileProblem) : []).map((fix) => offerFix(document, one, fix)),
   );
   return (await Promise.all(made)).flat();
 }

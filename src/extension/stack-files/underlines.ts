@@ -2,9 +2,9 @@
 import * as vscode from 'vscode';
 import { groupBy } from '../../formats/collections';
 import type { Fix } from '../../problems/fix';
-import { groupDiagnostics } from '../../rules/check/grouping';
+import { groupProblems } from '../../rules/check/grouping';
 import { ignoredKey } from '../../rules/syntax/ignored-key';
-import type { FileProblem } from '../../stack/checks/diagnostic';
+import type { FileProblem } from '../../stack/checks/file-problem';
 import type { Analysis } from '../../trials/analysis/analysis';
 import type { DeclaredConnection } from '../../trials/analysis/connections';
 import type { RepairOffers } from '../../views/connections/repair-offers';
@@ -14,7 +14,7 @@ import type { TriedProblem, TriedProblems } from '../preview/model/problems';
 import type { FileOffer } from '../repair/file-offer';
 import { fileBeside, pathOfUri } from '../stacks/files';
 import { rangeOfPart } from '../stacks/open-place';
-import { joinProblems, listMistakes, mistakeKey } from './model/join';
+import { fileProblemKey, joinProblems, listFileProblems } from './model/join';
 import { severityOf } from './model/severity';
 import { pageLink } from './pages';
 
@@ -38,7 +38,7 @@ export interface UnderlinedProblem {
   readonly codes: readonly string[];
   readonly fixes: readonly Fix[];
   /** Set if the rules have found it. A comment can silence such a problem. */
-  readonly mistake?: FileProblem;
+  readonly fileProblem?: FileProblem;
   readonly diagnostic: vscode.Diagnostic;
   /** The diagnostic's own range, or the range of a repeat that was merged into the diagnostic. */
   readonly range: vscode.Range;
@@ -56,7 +56,7 @@ export interface TriedProject extends TriedProblems {
 
 interface CheckedFile {
   readonly version: number;
-  readonly mistakes: readonly FileProblem[];
+  readonly fileProblems: readonly FileProblem[];
   readonly underlined: readonly UnderlinedProblem[];
   /** True if nothing shows that the file is deployed as a stack. */
   readonly isUnsure: boolean;
@@ -73,20 +73,20 @@ export class StackUnderlines implements vscode.Disposable {
   showProblems(document: vscode.TextDocument, analysis: Analysis, isSimulated: boolean): void {
     const { stacks } = analysis;
     const texts = new Map(stacks.flatMap(({ written }) => written.sources.map((one) => [one.name, one.document.text])));
-    const mistakes = listMistakes(analysis, pathOfUri(document.uri));
+    const fileProblems = listFileProblems(analysis, pathOfUri(document.uri));
     const isDoubled = composeLinters.some((id) => vscode.extensions.getExtension(id) !== undefined);
 
-    const underlined = groupDiagnostics(mistakes.filter(({ isGeneral }) => !(isDoubled && isGeneral))).flatMap(
+    const underlined = groupProblems(fileProblems.filter(({ isGeneral }) => !(isDoubled && isGeneral))).flatMap(
       (merged) => {
         const diagnostic = describeProblem(document, merged, isSimulated);
-        return [merged, ...merged.repeats].map((mistake) => {
-          const { code, fixes } = mistake;
-          return { codes: [code], fixes, mistake, diagnostic, range: rangeOf(document, mistake.range), texts };
+        return [merged, ...merged.repeats].map((fileProblem) => {
+          const { code, fixes } = fileProblem;
+          return { codes: [code], fixes, fileProblem, diagnostic, range: rangeOf(document, fileProblem.range), texts };
         });
       },
     );
     const isUnsure = stacks.every(({ opened }) => opened.isUnlisted || opened.evidence?.level === 'guessed');
-    this.#checked.set(document.uri.toString(), { version: document.version, mistakes, underlined, isUnsure });
+    this.#checked.set(document.uri.toString(), { version: document.version, fileProblems, underlined, isUnsure });
     this.#draw(document.uri);
   }
 
@@ -113,7 +113,9 @@ export class StackUnderlines implements vscode.Disposable {
     const key = document.uri.toString();
     // The fixes for another version of the text would edit the wrong offsets.
     const isCurrent = this.#checked.get(key)?.version === document.version;
-    return (this.#drawn.get(key) ?? []).filter((one) => (isCurrent || !one.mistake) && one.range.intersection(range));
+    return (this.#drawn.get(key) ?? []).filter(
+      (one) => (isCurrent || !one.fileProblem) && one.range.intersection(range),
+    );
   }
 
   isUnsure({ uri }: vscode.TextDocument): boolean {
@@ -148,15 +150,15 @@ export class StackUnderlines implements vscode.Disposable {
     const checked = this.#checked.get(key);
     const problems = this.#triedByFile.get(key) ?? [];
     const { accepted = [], texts = new Map() } = this.#tried ?? {};
-    const { ofRules, ofTrial } = joinProblems(checked?.mistakes, { problems, accepted });
+    const { ofRules, ofTrial } = joinProblems(checked?.fileProblems, { problems, accepted });
 
-    const kept = new Set(ofRules.map(mistakeKey));
-    const mistakes = (checked?.underlined ?? []).flatMap((one) => {
-      const own = one.mistake && mistakeKey(one.mistake);
+    const kept = new Set(ofRules.map(fileProblemKey));
+    const fileProblems = (checked?.underlined ?? []).flatMap((one) => {
+      const own = one.fileProblem && fileProblemKey(one.fileProblem);
       if (own === undefined || !kept.has(own)) return [];
 
       // Only the trial knows the comment that accepts a mistake's harm.
-      const effects = problems.filter((effect) => effect.mistakes.includes(own) && !ofTrial.includes(effect));
+      const effects = problems.filter((effect) => effect.fileProblemKeys.includes(own) && !ofTrial.includes(effect));
       return [
         one,
         ...effects.map(({ fixes }) => ({ codes: [], fixes, texts, diagnostic: one.diagnostic, range: one.range })),
@@ -164,7 +166,7 @@ export class StackUnderlines implements vscode.Disposable {
     });
     // Several services may share one line, as through an anchor or an env file.
     const byPlace = groupBy(ofTrial, ({ code, place, severity }) => JSON.stringify([code, place, severity]));
-    const all = [...mistakes, ...[...byPlace.values()].flatMap((same) => describeTried(same, texts))];
+    const all = [...fileProblems, ...[...byPlace.values()].flatMap((same) => describeTried(same, texts))];
 
     if (all.length > 0) {
       this.#drawn.set(key, all);

@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import type { Node, ProfileName } from '../../api';
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import { t } from '../../views/model/l10n';
 import { editorInputs, sourcesOf } from '../analysis/inputs';
 import type { App } from '../app';

@@ -4,7 +4,7 @@ import * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
 import { groupBy } from '../../formats/collections';
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import { combinedConfig } from '../../stack/project/together';
 import type { CompletedStack } from '../../trials/analysis/analysis';
 import { completeProject } from '../../trials/analysis/complete';

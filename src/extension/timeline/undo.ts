@@ -1,5 +1,5 @@
 // Takes back a change of the simulated swarm, by continuing its timeline from the moment before.
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import { MemoryBudget } from '../../simulation/engine/past/memory-budget';
 import { t } from '../../views/model/l10n';
 import { eventText } from '../../views/timeline/model/texts';

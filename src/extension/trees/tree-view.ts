@@ -128,12 +128,12 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
   async #sickness(id: string): Promise<string> {
     const { model, client } = this.#app;
     const found = model.health.of(id);
-    const finding = found?.repair
-      ? await (await import('../doctor/tried-finding')).triedFinding(this.#app, found)
+    const problem = found?.repair
+      ? await (await import('../doctor/tried-problem')).triedProblem(this.#app, found)
       : found;
-    const buttons = finding ? remedyButtons(this.#app, finding, model.objects.services.get(id)) : [];
+    const buttons = problem ? remedyButtons(this.#app, problem, model.objects.services.get(id)) : [];
     const links = buttons.map(({ label, argument }) => commandLink(label, remedyCommand, argument));
-    return sicknessText(model, client, id, links.join(' &nbsp;·&nbsp; '), finding);
+    return sicknessText(model, client, id, links.join(' &nbsp;·&nbsp; '), problem);
   }
 
   /** Selects the row at the end of a path of IDs from the top level. Returns false if it no longer exists. */

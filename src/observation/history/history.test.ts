@@ -80,8 +80,8 @@ describe("the history of a service's tasks", () => {
           slotAt(now, service, () => attempt),
         ),
       );
-      const { kind, findings } = stateOf(service, swarm.tasks, swarm, 30_000);
-      seen.add(kind === 'sick' ? findings[0]?.code : kind);
+      const { kind, problems } = stateOf(service, swarm.tasks, swarm, 30_000);
+      seen.add(kind === 'sick' ? problems[0]?.code : kind);
     }
     expect([...seen].sort()).toEqual(['changing', isWell ? 'well' : 'unhealthy']);
   });

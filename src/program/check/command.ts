@@ -4,14 +4,14 @@ import { breakLongLines } from '../../formats/long-lines';
 import { english } from '../../formats/message';
 import { escapeCiCommands, oneLineIn } from '../../formats/one-line';
 import { stops } from '../../problems/judgement';
-import { distinctFindings } from '../../rules/check/check';
-import { isFileProblem } from '../../stack/checks/diagnostic';
+import { distinctProblems } from '../../rules/check/check';
+import { isFileProblem } from '../../stack/checks/file-problem';
 import { isSafeFix } from '../../stack/fixes/fix-all';
 import type { OpenedProject, OpenRequest } from '../../stack/project/open';
 import { isUnsure, openProject } from '../../stack/project/open';
 import { analyse } from '../../trials/analysis/analyse';
 import type { AnalysedStack } from '../../trials/analysis/analysis';
-import { presentMistakes } from '../../trials/judge/present';
+import { presentFileProblems } from '../../trials/judge/present';
 import { findFixable, fixFiles } from '../../trials/repair/fix-files';
 import { adviseCorrection } from '../../trials/report/correction';
 import { fileEntryOf } from '../../trials/report/of-files';
@@ -77,7 +77,7 @@ async function checkPaths(values: Values, positionals: readonly string[]): Promi
   const { stacks, unread, notices } = analysis;
   for (const line of new Set([...notices.map(english), ...unread.map(({ error }) => error)])) printError(line);
 
-  // An unreadable file gives the status 2, but doesn't hide the findings in the others.
+  // An unreadable file gives the status 2, but doesn't hide the problems in the others.
   const hasFailed = errors.length > 0 || unread.some((one) => !isUnsure(one.opened)) || !isWritten;
   if (values.diff) {
     const { formatDiff } = await import('./fix');
@@ -87,7 +87,7 @@ async function checkPaths(values: Values, positionals: readonly string[]): Promi
 
   const shown = { stacks: analysis.loaded, project: opened.stacks[0]?.project, known: analysis.cluster };
   const judgements = stacks.flatMap((stack) => stack.judgements);
-  const found = await outside.hiddenIn(distinctFindings(presentMistakes(judgements)), shown);
+  const found = await outside.hiddenIn(distinctProblems(presentFileProblems(judgements)), shown);
   const silenced = judgements.filter(({ outcome }) => outcome === 'silenced').map(({ problem }) => problem);
   const sources = stacks.flatMap(({ written }) => written.sources);
   const documents = new Map(sources.map(({ name, document }) => [name, document]));
@@ -98,7 +98,7 @@ async function checkPaths(values: Values, positionals: readonly string[]): Promi
     showsLines: isTTY && !outside.hasOutsideStack,
     foldsWarnings: isTTY && !values.notes,
     isOneNode: values['fail-on'] !== 'warning' && analysis.isOneNode,
-    silenced: isTTY ? distinctFindings(silenced.filter(isFileProblem)).length : 0,
+    silenced: isTTY ? distinctProblems(silenced.filter(isFileProblem)).length : 0,
     palette: paletteOf(),
   };
   const summary = change ? `${change.base.summary}\n` : searchSummary(opened);

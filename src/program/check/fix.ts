@@ -55,7 +55,7 @@ function overwrite(file: string, oldSize: number, bytes: Uint8Array): void {
 }
 
 function listFixes({ file, before, applied }: FixedFile): string {
-  const lines = applied.map(({ finding: { entry, code }, fix }) => {
+  const lines = applied.map(({ problem: { entry, code }, fix }) => {
     const title = english(redactedTitle(before, fix.title));
     return `    ${oneLine(entry ? `${entry}: ${title}` : title)} [${code}]\n`;
   });

@@ -24,7 +24,7 @@ type Format = (found: readonly FileProblem[], files: Documents, style?: TextStyl
 export interface TextStyle extends FilesReportOptions {
   /** If true, each error shows its line of the file. */
   readonly showsLines?: boolean;
-  /** The number of silenced findings to mention. */
+  /** The number of silenced problems to mention. */
   readonly silenced?: number;
   readonly palette?: Palette;
 }
@@ -96,13 +96,13 @@ export function countFixes(checked: Checked): string {
 }
 
 function json(found: readonly FileProblem[], files: Documents): string {
-  const diagnostics = found.map((diagnostic) => ({
-    file: diagnostic.file,
-    ...region(files, diagnostic.file, diagnostic.range),
-    severity: releasedSeverity(diagnostic.severity),
-    code: diagnostic.code,
-    message: english(diagnostic.message),
-    ...(diagnostic.fixes[0] ? { fix: fixed(files, diagnostic.file, diagnostic.fixes[0]) } : {}),
+  const diagnostics = found.map((problem) => ({
+    file: problem.file,
+    ...region(files, problem.file, problem.range),
+    severity: releasedSeverity(problem.severity),
+    code: problem.code,
+    message: english(problem.message),
+    ...(problem.fixes[0] ? { fix: fixed(files, problem.file, problem.fixes[0]) } : {}),
   }));
   return formatJson({ diagnostics });
 }
@@ -116,7 +116,7 @@ function fixed(files: Documents, own: string, fix: Fix) {
 
 /** Formats diagnostics as SARIF 2.1.0, which code hosts show beside the changed lines. */
 function sarif(found: readonly FileProblem[], files: Documents): string {
-  const codes = [...new Set(found.map((diagnostic) => diagnostic.code))].sort();
+  const codes = [...new Set(found.map((problem) => problem.code))].sort();
   const rules = codes.map((code) => ({
     id: code,
     shortDescription: { text: causeOf({ code })?.page.title },
@@ -129,13 +129,13 @@ function sarif(found: readonly FileProblem[], files: Documents): string {
       region: { startLine: line, startColumn: column, endLine, endColumn },
     };
   };
-  const results = found.map((diagnostic) => ({
-    ruleId: diagnostic.code,
-    ruleIndex: codes.indexOf(diagnostic.code),
-    level: diagnostic.severity,
-    message: { text: english(diagnostic.message) },
-    locations: [{ physicalLocation: physical(diagnostic.file, diagnostic.range) }],
-    relatedLocations: diagnostic.related.map(({ file, range, message }) => ({
+  const results = found.map((problem) => ({
+    ruleId: problem.code,
+    ruleIndex: codes.indexOf(problem.code),
+    level: problem.severity,
+    message: { text: english(problem.message) },
+    locations: [{ physicalLocation: physical(problem.file, problem.range) }],
+    relatedLocations: problem.related.map(({ file, range, message }) => ({
       physicalLocation: physical(file, range),
       message: { text: english(message) },
     })),

@@ -2,10 +2,10 @@
 
 import { defaultProfile } from '../../api';
 import { english } from '../../formats/message';
-import { shortList } from '../../observation/finding';
 import type { ReadLogs } from '../../observation/logs';
 import { LogReader } from '../../observation/logs';
 import { stackOf } from '../../observation/observation';
+import { shortList } from '../../observation/swarm-problem';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { ClusterView } from '../../stack/checks';
 import type { StackConnections } from '../../trials/analysis/connections';

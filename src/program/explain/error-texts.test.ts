@@ -44,8 +44,8 @@ describe('each error text of each cause', () => {
       const tasks = observed.tasks?.map((task) =>
         task.Status.Err ? { ...task, Status: { ...task.Status, State: 'rejected' as const, Err: text } } : task,
       );
-      const findings = diagnose({ ...observed, tasks }).findings.filter(({ subject }) => subject.name === 'app');
-      const named = findings.flatMap(({ code, evidence }) => [code, ...evidence.flatMap(({ values }) => values)]);
+      const problems = diagnose({ ...observed, tasks }).problems.filter(({ subject }) => subject.name === 'app');
+      const named = problems.flatMap(({ code, evidence }) => [code, ...evidence.flatMap(({ values }) => values)]);
       // These tasks fail again and again.
       expect.soft(named, text).toContain((cause === taskFailed ? crashLoop : cause).code);
     }

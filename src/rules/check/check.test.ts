@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { readCluster } from '../../stack/checks/cluster/read-cluster';
-import { english } from '../../stack/checks/diagnostic';
+import { english } from '../../stack/checks/file-problem';
 import { readDotEnv } from '../../stack/compose/dotenv';
 import { loadStack } from '../../stack/compose/load';
 import { lookupIn } from '../../stack/compose/template';
 import { editsOf } from '../../stack/fixes/testing/stacks';
 import { pageText } from '../page';
 import { checkStacks } from './check';
-import { groupDiagnostics } from './grouping';
+import { groupProblems } from './grouping';
 import type { Example } from './testing/example';
 
 const env = { HOME: '/home/me', SET: 'value' };
@@ -92,7 +92,7 @@ describe('the checks of a stack file', () => {
     const found = diagnose(`services:\n${one('a')}${one('b')}`);
     expect(found).toHaveLength(6);
     expect(
-      groupDiagnostics(found).map(({ message, fixes }) => [english(message), fixes[0] && editsOf(fixes[0]).length]),
+      groupProblems(found).map(({ message, fixes }) => [english(message), fixes[0] && editsOf(fixes[0]).length]),
     ).toEqual([
       [expect.stringMatching(/empty: a, b\.$/), undefined],
       [expect.stringMatching(/"build".*1 more: b\.$/), undefined],
@@ -102,7 +102,7 @@ describe('the checks of a stack file', () => {
 
   it('groupDiagnostics returns one message for each cause, which lists the other affected services', () => {
     const told = (text: string, files = {}) =>
-      groupDiagnostics(diagnose(text, undefined, undefined, files)).map(({ message }) => english(message));
+      groupProblems(diagnose(text, undefined, undefined, files)).map(({ message }) => english(message));
     const each = (body: (name: string) => string) =>
       `services:\n${['a', 'b', 'c'].map((name) => `  ${name}: {image: x, ${body(name)}}\n`).join('')}`;
     const gone = { '/stack/a.env': null, '/stack/b.env': null, '/stack/c.env': null };
@@ -130,7 +130,7 @@ describe('the checks of a stack file', () => {
 
   it('groupDiagnostics combines the quick fixes of a merged message, unless their edits collide', () => {
     const fixes = (text: string) =>
-      groupDiagnostics(diagnose(text))[0]!.fixes.map((fix) => [english(fix.title), editsOf(fix).length]);
+      groupProblems(diagnose(text))[0]!.fixes.map((fix) => [english(fix.title), editsOf(fix).length]);
     const two = (body: string) => `services:\n  a: {image: x, ${body}}\n  b: {image: x, ${body}}\n`;
     expect(fixes(two('pull_policy: always'))).toEqual([
       ['Remove "pull_policy" in 2 places', 2],

@@ -3,10 +3,10 @@ import { compareNatural } from '../../formats/natural';
 import { runToCompletion } from '../../formats/steps';
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
 import type { FileContents } from '../../stack/checks/contents';
-import type { FileProblem } from '../../stack/checks/diagnostic';
 import { StackNames } from '../../stack/checks/discovery/names';
 import { Neighbours } from '../../stack/checks/discovery/neighbours';
 import { traefiksOf } from '../../stack/checks/discovery/traefik';
+import type { FileProblem } from '../../stack/checks/file-problem';
 import { StackView } from '../../stack/checks/stack-view';
 import type { DotEnv } from '../../stack/compose/dotenv';
 import type { LoadedStack } from '../../stack/compose/load';
@@ -48,7 +48,7 @@ export interface CheckOptions {
   /** The target engine's version, such as 29 or 29.1. Defaults to the newest engine among the cluster's nodes. */
   readonly engine?: string;
   readonly ignore?: readonly string[];
-  /** Selects the notes to report. Leaving notes out saves time, because a finding's place needs the slow parser. */
+  /** Selects the notes to report. Leaving notes out saves time, because a problem's place needs the slow parser. */
   readonly showsNote?: (code: string) => boolean;
   /** True if all the stacks will be deployed, so that one may create an external object of another. */
   readonly isProject?: boolean;
@@ -69,18 +69,18 @@ export function checkStacks(stacks: readonly StackToCheck[], options: CheckOptio
 /** Runs `checkStacks` as a generator that yields after each rule, so that the editor stays responsive. */
 export function* checkStacksInSteps(stacks: readonly StackToCheck[], options: CheckOptions = {}) {
   const results = yield* checkEachStack(stacks, options);
-  return distinctFindings(results.flatMap(({ diagnostics }) => diagnostics));
+  return distinctProblems(results.flatMap(({ problems }) => problems));
 }
 
 const causesInTurn = [...causes.filter(({ runsLast }) => !runsLast), ...causes.filter(({ runsLast }) => runsLast)];
 
-export interface StackFindings {
-  readonly diagnostics: readonly FileProblem[];
-  /** The findings that a comment or `ignore` has silenced. */
+export interface StackProblems {
+  readonly problems: readonly FileProblem[];
+  /** The problems that a comment or `ignore` has silenced. */
   readonly silenced: readonly FileProblem[];
 }
 
-/** Returns the findings of each stack that isn't a neighbour. Yields after each rule. */
+/** Returns the problems of each stack that isn't a neighbour. Yields after each rule. */
 export function* checkEachStack(
   stacks: readonly StackToCheck[],
   {
@@ -95,7 +95,7 @@ export function* checkEachStack(
     isOneNode: ofProject,
     gitIgnored,
   }: CheckOptions = {},
-): Generator<void, StackFindings[]> {
+): Generator<void, StackProblems[]> {
   const release = chosen ?? newestEngineOf(cluster);
   const engine = profileFor(release);
   const views: StackView[] = [];
@@ -114,7 +114,7 @@ export function* checkEachStack(
     ofProject,
   );
   const ignored = new Set(ignore.flatMap(silencedCodes));
-  const results: StackFindings[] = [];
+  const results: StackProblems[] = [];
   for (const [index, view] of views.entries()) {
     const { shownName = view.name ?? '', dotEnv, isBaseAssumed = false, isNeighbour } = stacks[index]!;
     if (view.loaded.sources.length === 0 || isNeighbour) continue;
@@ -141,21 +141,21 @@ export function* checkEachStack(
     const all: FileProblem[] = [];
     const reportOf = (cause: Cause) => new Report(cause, all, shownName, showsNote);
     for (const cause of causes) if (cause.inRefusedFiles) yield* runRule(cause.inRefusedFiles, facts, reportOf(cause));
-    const refusals = all.map((finding) => ({ ...finding, isRefusal: true }));
+    const refusals = all.map((problem) => ({ ...problem, isRefusal: true }));
 
     for (const cause of isReadable(view) ? causesInTurn : []) {
       const isSkipped = cause.isSlowInFiles && ignored.has(codeIn('check', cause));
       if (cause.inFiles && !isSkipped) yield* runRule(cause.inFiles, facts, reportOf(cause));
     }
 
-    const silencers = new Map<string, (finding: FileProblem) => boolean>();
+    const silencers = new Map<string, (problem: FileProblem) => boolean>();
     for (const { name, document } of isReadable(view) ? view.loaded.sources : [])
       silencers.set(name, yield* silencerOf(document.text));
-    const isSilenced = (finding: FileProblem) => ignored.has(finding.code) || silencers.get(finding.file)?.(finding);
-    const found = all.slice(refusals.length).filter((finding) => !dependsOnUnreadEntries(view, finding));
-    const shown = [...refusals, ...found.filter((finding) => !isSilenced(finding))];
+    const isSilenced = (problem: FileProblem) => ignored.has(problem.code) || silencers.get(problem.file)?.(problem);
+    const found = all.slice(refusals.length).filter((problem) => !dependsOnUnreadEntries(view, problem));
+    const shown = [...refusals, ...found.filter((problem) => !isSilenced(problem))];
     results.push({
-      diagnostics: distinctFindings(sorted(view, shareFixes(shown))),
+      problems: distinctProblems(sorted(view, shareFixes(shown))),
       silenced: found.filter(isSilenced),
     });
   }
@@ -168,19 +168,19 @@ function* runRule(rule: FileRule, facts: FileFacts, report: Report): Generator<v
   yield;
 }
 
-/** Returns true if a finding may be wrong because `include` or `extends` adds entries that the rules don't read. */
-function dependsOnUnreadEntries(view: StackView, finding: FileProblem): boolean {
-  const key = causeOf(finding)?.mayBeSolvedBy;
+/** Returns true if a problem may be wrong because `include` or `extends` adds entries that the rules don't read. */
+function dependsOnUnreadEntries(view: StackView, problem: FileProblem): boolean {
+  const key = causeOf(problem)?.mayBeSolvedBy;
   if (key === 'include') return view.has([key]);
 
-  const places = [finding, ...finding.related];
+  const places = [problem, ...problem.related];
   return key === 'extends' && places.some(({ entry = '' }) => view.has(['services', entry, key]));
 }
 
 /** Removes duplicates: an anchor repeats a mistake in several services, and a base file in several stacks. */
-export function distinctFindings(found: readonly FileProblem[]): FileProblem[] {
+export function distinctProblems(found: readonly FileProblem[]): FileProblem[] {
   const keyOf = ({ file, range, code, message }: FileProblem) => JSON.stringify([file, range, code, message]);
-  return [...new Map(found.map((finding) => [keyOf(finding), finding])).values()];
+  return [...new Map(found.map((problem) => [keyOf(problem), problem])).values()];
 }
 
 /**

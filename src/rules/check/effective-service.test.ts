@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadStack } from '../../stack/compose/load';
 import { checkStacks } from './check';
-import { findingsOf, isReported, severitiesOf } from './testing/findings';
+import { isReported, problemsOf, severitiesOf } from './testing/problems';
 
 const app = { image: 'acme/app:1', env_file: ['a.env'] };
 const cache = { image: 'redis:7', container_name: 'store' };
@@ -9,14 +9,14 @@ const withFile = (text: string) => ({ files: { 'a.env': text } });
 
 describe('a variable in an env file', () => {
   it.each([[['a.env']], ['a.env']])('is marked at the entry %j, which no fix renames', (env_file) => {
-    const found = findingsOf(
+    const found = problemsOf(
       'ignored-name',
       { services: { app: { ...app, env_file }, cache } },
       withFile('CACHE_HOST=store\r\n'),
     );
     expect(found).toMatchObject([{ severity: 'error', marked: 'a.env' }]);
     expect(
-      findingsOf('unknown-name', { services: { app: { ...app, env_file }, cache } }, withFile('CACHE_HOST=cahce')),
+      problemsOf('unknown-name', { services: { app: { ...app, env_file }, cache } }, withFile('CACHE_HOST=cahce')),
     ).toMatchObject([{ fixed: undefined }]);
   });
 
@@ -32,7 +32,7 @@ describe('a variable in an env file', () => {
     ['missing-secret', 'KEY_FILE=/run/secrets/key'],
     ['old-client', 'DOCKER_API_VERSION=1.12'],
   ])('gets the warning %s', (code, text) => {
-    expect(findingsOf(code, { services: { app, cache } }, withFile(text))).toMatchObject([
+    expect(problemsOf(code, { services: { app, cache } }, withFile(text))).toMatchObject([
       { severity: 'warning', marked: 'a.env' },
     ]);
   });

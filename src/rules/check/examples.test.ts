@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { english } from '../../formats/message';
 import { baseFileOf } from '../../stack/checks/base-file';
 import { readCluster } from '../../stack/checks/cluster/read-cluster';
-import type { FileProblem } from '../../stack/checks/diagnostic';
+import type { FileProblem } from '../../stack/checks/file-problem';
 import { readDotEnv } from '../../stack/compose/dotenv';
 import type { StackFile } from '../../stack/compose/load';
 import { loadStack } from '../../stack/compose/load';

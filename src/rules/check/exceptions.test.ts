@@ -1,6 +1,6 @@
 // The settings that turn a rule on or off, or that change its fix.
 import { describe, expect, it } from 'vitest';
-import { findingsOf, isReported, severitiesOf } from './testing/findings';
+import { isReported, problemsOf, severitiesOf } from './testing/problems';
 
 const one = (web: object, rest = {}) => ({ services: { web: { image: 'acme/web', ...web } }, ...rest });
 const restart_policy = { condition: 'on-failure' };
@@ -17,7 +17,7 @@ it.each([
 
 it('a network label gets the stack’s prefix, unless its value is unknown', () => {
   const found = (name: string) =>
-    findingsOf('wrong-network-label', one({ deploy: { labels: [`traefik.docker.network=${name}`] } }));
+    problemsOf('wrong-network-label', one({ deploy: { labels: [`traefik.docker.network=${name}`] } }));
 
   expect(found('default')[0]?.fixed).toContain('network=shop_default');
   expect([...found(''), ...found('$NETWORK')]).toEqual([]);
@@ -28,7 +28,7 @@ it.each([
   [{ networks: ['backnd'] }, '- backend'],
   [{ networks: { backnd: null } }, 'backend: null'],
 ])('the fix for the undeclared object in %j writes %j', (web, text) => {
-  expect(findingsOf('undeclared', one(web, { networks: { backend: {} } }))[0]?.fixed).toContain(text);
+  expect(problemsOf('undeclared', one(web, { networks: { backend: {} } }))[0]?.fixed).toContain(text);
 });
 
 it.each([
@@ -49,11 +49,11 @@ it.each([
 });
 
 it('a lost dollar sign is doubled', () => {
-  expect(findingsOf('lost-dollar', one({ command: 'pay 5$ to $ME' }))[0]?.fixed).toContain('5$$ to');
+  expect(problemsOf('lost-dollar', one({ command: 'pay 5$ to $ME' }))[0]?.fixed).toContain('5$$ to');
 });
 
 it('an anonymous volume gets a name only in its short form', () => {
-  const fixed = (mount: unknown) => findingsOf('anonymous-volume', one({ volumes: [mount] }))[0]?.fixed;
+  const fixed = (mount: unknown) => problemsOf('anonymous-volume', one({ volumes: [mount] }))[0]?.fixed;
 
   expect(fixed('/data')).toContain('web-data:/data');
   expect(fixed({ type: 'volume', target: '/data', read_only: true })).toBeUndefined();
@@ -61,7 +61,7 @@ it('an anonymous volume gets a name only in its short form', () => {
 
 it('external.name moves only to a free place', () => {
   const fixed = (more: object) =>
-    findingsOf('old-form', one({}, { networks: { default: { external: { name: 'a' }, ...more } } }))[0]?.fixed;
+    problemsOf('old-form', one({}, { networks: { default: { external: { name: 'a' }, ...more } } }))[0]?.fixed;
   expect([Boolean(fixed({})), Boolean(fixed({ name: 'b' }))]).toEqual([true, false]);
 });
 

@@ -1,22 +1,22 @@
 import { groupBy } from '../../formats/collections';
 import type { Fix } from '../../problems/fix';
 import { findFileStep } from '../../problems/fix';
-import type { FileProblem, Message } from '../../stack/checks/diagnostic';
-import { say } from '../../stack/checks/diagnostic';
+import type { FileProblem, Message } from '../../stack/checks/file-problem';
+import { say } from '../../stack/checks/file-problem';
 import { causeOf } from '../codes';
 
-/** A diagnostic that stands for all findings with the same cause. */
-export interface MergedDiagnostic extends FileProblem {
+/** A diagnostic that stands for all problems with the same cause. */
+export interface MergedProblem extends FileProblem {
   readonly repeats: readonly FileProblem[];
 }
 
-/** Merges a file's findings that share a cause into one diagnostic, at the first finding's position. */
-export function groupDiagnostics(found: readonly FileProblem[]): MergedDiagnostic[] {
-  const groups = groupBy(found, (finding) =>
-    [finding.file, finding.code, finding.severity, finding.isAboutCluster, reasonOf(finding)].join('\0'),
+/** Merges a file's problems that share a cause into one diagnostic, at the first problem's position. */
+export function groupProblems(found: readonly FileProblem[]): MergedProblem[] {
+  const groups = groupBy(found, (problem) =>
+    [problem.file, problem.code, problem.severity, problem.isAboutCluster, reasonOf(problem)].join('\0'),
   );
   return [...groups.values()].map(([first, ...repeats]) =>
-    repeats.length > 0 ? mergeDiagnostics(first!, repeats) : { ...first!, repeats },
+    repeats.length > 0 ? mergeProblems(first!, repeats) : { ...first!, repeats },
   );
 }
 
@@ -31,7 +31,7 @@ function reasonOf({ code, group, message, entry }: FileProblem): string {
   return JSON.stringify(formOf(message));
 }
 
-function mergeDiagnostics(first: FileProblem, repeats: readonly FileProblem[]): MergedDiagnostic {
+function mergeProblems(first: FileProblem, repeats: readonly FileProblem[]): MergedProblem {
   const all = [first, ...repeats];
   const names = [...new Set(all.flatMap(({ group }) => group?.name ?? []))];
   const places = [...new Set(repeats.map((repeat) => placeOf(repeat, first)))];
@@ -46,7 +46,7 @@ function mergeDiagnostics(first: FileProblem, repeats: readonly FileProblem[]): 
   };
 }
 
-/** Labels a repeated finding by its entry and the first message value that differs: `api (./api.env)`. */
+/** Labels a repeated problem by its entry and the first message value that differs: `api (./api.env)`. */
 function placeOf({ entry, message, file }: FileProblem, first: FileProblem): string {
   const detail = message.values.find(
     (value): value is string =>
@@ -56,7 +56,7 @@ function placeOf({ entry, message, file }: FileProblem, first: FileProblem): str
   return detail === undefined ? entry : `${entry} (${detail})`;
 }
 
-/** Combines the fixes with the same title. Returns none if only one finding has the fix, or if two edits touch. */
+/** Combines the fixes with the same title. Returns none if only one problem has the fix, or if two edits touch. */
 function fixForAll(fix: Fix, all: readonly FileProblem[]): Fix[] {
   const step = findFileStep(fix);
   if (!step) return [];
@@ -65,7 +65,7 @@ function fixForAll(fix: Fix, all: readonly FileProblem[]): Fix[] {
   const same = all.flatMap(({ fixes }) =>
     fixes.filter((other) => JSON.stringify(other.title) === title && findFileStep(other)?.file === step.file),
   );
-  // Drop duplicate edits, which occur when findings need the same declaration or come from one YAML anchor.
+  // Drop duplicate edits, which occur when problems need the same declaration or come from one YAML anchor.
   const ofAll = same.flatMap((other) => findFileStep(other)?.edits ?? []);
   const distinct = new Map(ofAll.map((edit) => [JSON.stringify(edit), edit]));
   const edits = [...distinct.values()].sort((a, b) => a.start - b.start);

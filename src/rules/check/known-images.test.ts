@@ -1,10 +1,10 @@
 // The rules that ask what is known about an image.
 import { describe, expect, it } from 'vitest';
-import { findingsOf, isReported, severitiesOf } from './testing/findings';
+import { isReported, problemsOf, severitiesOf } from './testing/problems';
 
 describe('localhost in a variable', () => {
   const meant = (environment: object, image: string) =>
-    findingsOf('own-localhost', { services: { app: { image: 'acme/app', environment }, server: { image } } });
+    problemsOf('own-localhost', { services: { app: { image: 'acme/app', environment }, server: { image } } });
 
   it.each<[object, string]>([
     [{ DB_HOST: 'localhost' }, 'mariadb'],
@@ -97,6 +97,6 @@ it('a refused client is told the version of the manager whose limit it breaks', 
   });
   const cluster = { snapshot: 1, engine: '29.1.3', minApiVersion: '1.44', nodes: [node('29.4.0')] };
 
-  expect(findingsOf('old-client', { services: { app } }, { cluster })[0]?.message).toMatch(/^Docker 29\.1\.3 /);
-  expect(findingsOf('old-client', { services: { app } }, { engine: '29.2' })[0]?.message).toMatch(/^Docker 29\.2 /);
+  expect(problemsOf('old-client', { services: { app } }, { cluster })[0]?.message).toMatch(/^Docker 29\.1\.3 /);
+  expect(problemsOf('old-client', { services: { app } }, { engine: '29.2' })[0]?.message).toMatch(/^Docker 29\.2 /);
 });

@@ -1,7 +1,7 @@
 import { shownText } from '../../formats/credentials';
 import type { Fix } from '../../problems/fix';
 import type { Severity } from '../../problems/problem';
-import type { FileProblem, Message, MessageValue, TextRange } from '../../stack/checks/diagnostic';
+import type { FileProblem, Message, MessageValue, TextRange } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import type { StackSource } from '../../stack/compose/load';
 import { findPlaceholder } from '../../stack/compose/rendering';
@@ -17,13 +17,13 @@ export interface Details {
   readonly key?: boolean;
   readonly part?: { readonly offset: number; readonly length: number };
   readonly range?: TextRange;
-  /** The finding's file, if the path doesn't determine it. */
+  /** The problem's file, if the path doesn't determine it. */
   readonly source?: StackSource;
   readonly fixes?: readonly Fix[];
   readonly related?: readonly { readonly view?: StackView; readonly path: Path; readonly message: Message }[];
   readonly host?: string;
   readonly group?: FileProblem['group'];
-  /** True if this finding breaks nothing, although others of its cause do. */
+  /** True if this problem breaks nothing, although others of its cause do. */
   readonly isAdvice?: boolean;
   readonly isGeneral?: boolean;
   readonly isAboutCluster?: boolean;
@@ -63,7 +63,7 @@ function nameSetting(view: StackView, path: Path): string[] {
   return typeof item === 'string' ? [...keys, ...item.split('=', 1)] : keys;
 }
 
-/** Adds the findings of one cause to those of a stack. */
+/** Adds the problems of one cause to those of a stack. */
 export class Report {
   constructor(
     private readonly cause: Cause,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { baseFileOf } from '../../stack/checks/base-file';
-import { english } from '../../stack/checks/diagnostic';
+import { english } from '../../stack/checks/file-problem';
 import { loadStack } from '../../stack/compose/load';
 import { checkStacks } from './check';
 

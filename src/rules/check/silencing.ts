@@ -1,9 +1,9 @@
-// The comments that silence findings: `# swarmscope-ignore CODE` for a file, `# swarmscope-ignore-line CODE` for a line.
+// The comments that silence problems: `# swarmscope-ignore CODE` for a file, `# swarmscope-ignore-line CODE` for a line.
 
 import { runToCompletion } from '../../formats/steps';
 import type { Fix, TextEdit } from '../../problems/fix';
-import type { FileProblem, TextRange } from '../../stack/checks/diagnostic';
-import { say } from '../../stack/checks/diagnostic';
+import type { FileProblem, TextRange } from '../../stack/checks/file-problem';
+import { say } from '../../stack/checks/file-problem';
 import type { StackSource } from '../../stack/compose/load';
 import { fileFix } from '../../stack/fixes/fix';
 import { isScalarLexeme, lexemesOf } from '../../stack/yaml/lexemes';
@@ -60,26 +60,27 @@ export function* linesOf(text: string): Generator<void, Line[]> {
   return lines;
 }
 
-type Finding = Pick<FileProblem, 'range'> & { readonly code: string };
+type PlacedProblem = Pick<FileProblem, 'range'> & { readonly code: string };
 
-const startsOn = ({ start, end }: TextRange, { range }: Finding): boolean => start <= range.start && range.start < end;
+const startsOn = ({ start, end }: TextRange, { range }: PlacedProblem): boolean =>
+  start <= range.start && range.start < end;
 
-/** Returns a test of whether a file's comments silence a finding in that file. Yields regularly. */
-export function* silencerOf(text: string): Generator<void, (finding: Finding) => boolean> {
+/** Returns a test of whether a file's comments silence a problem in that file. Yields regularly. */
+export function* silencerOf(text: string): Generator<void, (problem: PlacedProblem) => boolean> {
   const everywhere = new Set(codesIn(text, fileComment));
   const lines = text.search(lineComment) < 0 ? [] : yield* linesOf(text);
   const marked = lines
     .filter(({ comments }) => comments)
     .map((line) => ({ ...line, codes: codesIn(line.comments, lineComment) }));
 
-  return (finding) =>
-    everywhere.has(finding.code) || marked.some((line) => startsOn(line, finding) && line.codes.includes(finding.code));
+  return (problem) =>
+    everywhere.has(problem.code) || marked.some((line) => startsOn(line, problem) && line.codes.includes(problem.code));
 }
 
-/** Returns the fixes that silence a finding: first for its line, then for its file. */
-export function silencingFixes(text: string, lines: readonly Line[], finding: FileProblem): Fix[] {
-  const { code, file } = finding;
-  const line = lines.find((candidate) => startsOn(candidate, finding));
+/** Returns the fixes that silence a problem: first for its line, then for its file. */
+export function silencingFixes(text: string, lines: readonly Line[], problem: FileProblem): Fix[] {
+  const { code, file } = problem;
+  const line = lines.find((candidate) => startsOn(candidate, problem));
   const [first] = lines;
   if (!line || !first) return [];
 

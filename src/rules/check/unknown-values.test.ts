@@ -6,7 +6,7 @@ import { readCluster } from '../../stack/checks/cluster/read-cluster';
 import { loadStack } from '../../stack/compose/load';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { checkStacks } from './check';
-import { findingsOf } from './testing/findings';
+import { problemsOf } from './testing/problems';
 
 const one = (service: object, rest: object = {}) => ({ services: { a: { image: 'nginx', ...service } }, ...rest });
 const placed = (constraint: string) => one({ deploy: { placement: { constraints: [constraint] } } });
@@ -33,20 +33,20 @@ it.each<[code: string, stack: object, quoted: string]>([
   ['ignored-key', one({ network_mode: 'service:${VPN}' }), '"${VPN}"'],
   ['refused-service', one({ volumes: ['${A}:/a'], deploy: { endpoint_mode: 'odd' } }), 'odd'],
 ])('check reports %s, to which the unknown part of %j doesn’t matter', (code, stack, quoted) => {
-  expect(findingsOf(code, stack).map(({ message }) => message)).toEqual([expect.stringContaining(quoted)]);
+  expect(problemsOf(code, stack).map(({ message }) => message)).toEqual([expect.stringContaining(quoted)]);
 });
 
 it('no node suits a service whose known constraints exclude all nodes', () => {
   const stack = one({ deploy: { placement: { constraints: ['node.labels.a == ${A}', 'node.labels.b == 1'] } } });
-  expect(findingsOf('no-suitable-node', stack, { cluster })).toHaveLength(1);
+  expect(problemsOf('no-suitable-node', stack, { cluster })).toHaveLength(1);
 });
 
 it('no fix writes an unknown part into the file', () => {
-  expect(findingsOf('bad-constraint', placed('node.role = ${ROLE}'))).toMatchObject([{ fixed: undefined }]);
+  expect(problemsOf('bad-constraint', placed('node.role = ${ROLE}'))).toMatchObject([{ fixed: undefined }]);
 });
 
 it('a message shows another tool’s placeholder as it is written', () => {
-  const [finding] = findingsOf('anonymous-volume', one({ volumes: ['/srv/{{ site }}'] }));
+  const [finding] = problemsOf('anonymous-volume', one({ volumes: ['/srv/{{ site }}'] }));
   expect(finding?.message).toContain('"/srv/{{ site }}"');
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findingsOf, severitiesOf } from './testing/findings';
+import { problemsOf, severitiesOf } from './testing/problems';
 
 const onEdge = (services: object) => ({ services, networks: { default: { external: true, name: 'edge' } } });
 
@@ -16,7 +16,7 @@ describe('a name in Traefik’s labels', () => {
     const labels = [`enable=${enable}`, `http.routers.a.${option}`, 'http.services.atlas.loadbalancer.server.port=80'];
     const stack = onEdge({ web: { image: 'a', deploy: { labels: labels.map((label) => `traefik.${label}`) } } });
     return ['unknown-entry-point', 'traefik-name'].flatMap((code) =>
-      findingsOf(code, stack, { beside: [other], files }),
+      problemsOf(code, stack, { beside: [other], files }),
     );
   }
 
@@ -79,7 +79,7 @@ describe('a host name', () => {
   const app = client('sessions');
 
   it('is no container_name on an external network, unless a service there has that name', () => {
-    const findWith = (own: object, other: object) => findingsOf('ignored-name', onEdge(own), { beside: [other] });
+    const findWith = (own: object, other: object) => problemsOf('ignored-name', onEdge(own), { beside: [other] });
 
     expect(findWith({ app, cache }, {})).toMatchObject([{ severity: 'warning', marked: 'sessions' }]);
     expect(findWith({ app }, onEdge({ cache }))).toMatchObject([{ fixed: expect.stringContaining('other0_cache') }]);
@@ -88,7 +88,7 @@ describe('a host name', () => {
   });
 
   it('is reported with the network on which another stack has it', () => {
-    const findIn = (stack: object) => findingsOf('unknown-name', stack, { beside: [{ services: { cache } }] });
+    const findIn = (stack: object) => problemsOf('unknown-name', stack, { beside: [{ services: { cache } }] });
     const named = [{ message: expect.stringContaining('exists on other0_default.') }];
 
     expect(findIn({ services: { app: client('cache') } })).toMatchObject(named);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isReported } from '../check/testing/findings';
+import { isReported } from '../check/testing/problems';
 
 const keepalive = { sysctls: { 'net.ipv4.tcp_keepalive_time': 600 } };
 

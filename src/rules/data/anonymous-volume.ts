@@ -1,7 +1,7 @@
 import { isAtOrBelow } from '../../formats/paths';
 import { holdsServerData, trimFolder } from '../../observation/data/mounts';
 import { runsDatabaseServer } from '../../observation/data/servers';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import { valueAt } from '../../stack/checks/stack-view';
 import type { ComposeService } from '../../stack/compose/types';
 import { readValue } from '../../stack/compose/unknown';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { findingsOf } from '../check/testing/findings';
+import { problemsOf } from '../check/testing/problems';
 
 const judge = (settings: object) =>
-  findingsOf('changing-hostname', {
+  problemsOf('changing-hostname', {
     services: { queue: { image: 'rabbitmq:4', volumes: ['mail:/var/lib/rabbitmq'], ...settings } },
     volumes: { mail: {} },
     configs: { names: { external: true } },

@@ -1,7 +1,7 @@
 import { hasTrait } from '../../simulation/daemon/images/facts';
 import { changeTo } from '../../stack/checks/change-to';
-import { say } from '../../stack/checks/diagnostic';
 import { serviceFacts } from '../../stack/checks/effective-service';
+import { say } from '../../stack/checks/file-problem';
 import { commandAndEnvText } from '../../stack/checks/watchers';
 import type { ComposeService } from '../../stack/compose/types';
 import { hasUnknownPart } from '../../stack/compose/unknown';

@@ -5,8 +5,6 @@ import { quoteIfNeeded } from '../../formats/words';
 import { isPerSlot } from '../../observation/data/mounts';
 import { hasWrittenData } from '../../observation/data/writers';
 import { minute } from '../../observation/ends';
-import type { SwarmProblem } from '../../observation/finding';
-import { aboutService, hostnameOf, shortList } from '../../observation/finding';
 import type { Advice } from '../../observation/fixes';
 import { changeFix, joinSentences } from '../../observation/fixes';
 import type { Observation } from '../../observation/observation';
@@ -21,6 +19,8 @@ import {
 } from '../../observation/observation';
 import type { ServiceView, Slot } from '../../observation/slots';
 import { isLive, nodeMeetsConstraints, serviceViewOf } from '../../observation/slots';
+import type { SwarmProblem } from '../../observation/swarm-problem';
+import { aboutService, hostnameOf, shortList } from '../../observation/swarm-problem';
 import { storedDataOf } from '../../stack/data/stored-data';
 import type { Cause } from '../cause';
 import type { ExaminedSwarm } from '../in-swarm';

@@ -2,9 +2,9 @@
 import type { Service, Task, TaskSpec } from '../../api';
 import { groupBy } from '../../formats/collections';
 import { hasWrittenData } from '../../observation/data/writers';
-import { hostnameOf } from '../../observation/finding';
 import { byID, isRunning } from '../../observation/observation';
 import { nodeMeetsConstraints } from '../../observation/slots';
+import { hostnameOf } from '../../observation/swarm-problem';
 import type { ClusterView } from '../../stack/checks';
 
 /** A node on which a task with `spec` has written. It is known by its name, because a node that rejoins keeps its disk. */

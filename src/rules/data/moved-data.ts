@@ -3,10 +3,10 @@ import type { ImageDefinition } from '../../simulation/daemon/images/definition'
 import { envToMap } from '../../simulation/daemon/images/words';
 import { withoutDigest } from '../../stack/change/specs';
 import { changePartTo, changeTo } from '../../stack/checks/change-to';
-import { say } from '../../stack/checks/diagnostic';
 import { ownServices } from '../../stack/checks/discovery/neighbours';
 import { describedImage } from '../../stack/checks/discovery/served-ports';
 import { serviceFacts } from '../../stack/checks/effective-service';
+import { say } from '../../stack/checks/file-problem';
 import type { ComposeService } from '../../stack/compose/types';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { stackLabel } from '../../stack/convert/namespace';

@@ -1,6 +1,6 @@
 import type { ContainerSpec } from '../../api';
 import { isAppendOnlyRedis } from '../../observation/data/servers';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { mayHoldDatabase, unmountedDataFolder } from '../../stack/data/stored-data';

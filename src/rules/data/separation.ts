@@ -3,7 +3,7 @@
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import type { StoredData } from '../../stack/data/stored-data';
 
 /** `nodes` are the nodes on which the data stays. */

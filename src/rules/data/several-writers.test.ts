@@ -3,7 +3,7 @@ import type { Mount, ServiceSpec, Task } from '../../api';
 import type { ServiceFacts } from '../../diagnosis/testing/timeline';
 import { serviceOf, swarmAt, taskOf } from '../../diagnosis/testing/timeline';
 import { english } from '../../formats/message';
-import { findingsOf, isReported } from '../check/testing/findings';
+import { isReported, problemsOf } from '../check/testing/problems';
 import type { ReportScope } from '../in-swarm';
 import { factsOf, problemsOnCopy } from '../testing/change-facts';
 import { movedFromData } from './data-left-behind';
@@ -47,7 +47,7 @@ describe('in a stack file', () => {
     [{ placement: { constraints: ['node.role == manager'] } }, 'note', 'If the constraints'],
   ])('local data is judged by the nodes that %j allows', (deploy, severity, words) => {
     const judge = (volumes: string[], mode = 'replicated', code = 'local-data') =>
-      findingsOf(code, { services: { web: { image: 'shop', volumes, deploy: { ...deploy, mode } } } });
+      problemsOf(code, { services: { web: { image: 'shop', volumes, deploy: { ...deploy, mode } } } });
 
     expect(judge(['/srv/a:/data', '/srv/b:/uploads'])).toMatchObject([
       { severity, message: expect.stringContaining(words) },

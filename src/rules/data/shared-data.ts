@@ -1,13 +1,13 @@
 import { isPerSlot } from '../../observation/data/mounts';
 import { isDatabase } from '../../observation/data/servers';
-import { shortList } from '../../observation/finding';
 import { replicasOf } from '../../observation/slots';
+import { shortList } from '../../observation/swarm-problem';
 import type { Problem } from '../../problems/problem';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import type { TrialService } from '../../stack/change/changed-service';
 import { nodesFor } from '../../stack/change/changed-service';
 import { changeTo } from '../../stack/checks/change-to';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import type { ComposeService } from '../../stack/compose/types';
 import { mayHoldDatabase, storedDataOf } from '../../stack/data/stored-data';

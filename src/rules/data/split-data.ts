@@ -1,8 +1,8 @@
 import { say } from '../../formats/message';
 import { isPerSlot } from '../../observation/data/mounts';
 import { runsStandaloneQueue } from '../../observation/data/servers';
-import { aboutService, shortList } from '../../observation/finding';
 import { isGlobal, isJob, isRunning, nodeNameOf, tasksByService } from '../../observation/observation';
+import { aboutService, shortList } from '../../observation/swarm-problem';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import { unreplicatedDataOf } from '../../stack/data/stored-data';
 import type { Cause } from '../cause';

@@ -1,7 +1,7 @@
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
-import { aboutService, shortList } from '../../observation/finding';
 import { isGlobal, isRunning, nodeNameOf, tasksByService } from '../../observation/observation';
+import { aboutService, shortList } from '../../observation/swarm-problem';
 import { findCommonVolumes } from '../../stack/data/common-volumes';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';

@@ -19,11 +19,11 @@ it.each<[string, number, string, Record<string, string>, Mount['VolumeOptions']]
   });
   await swarm.pass(30);
 
-  const { findings } = reportOf({
+  const { problems } = reportOf({
     ...(await readObservation(swarm.client)),
     volumes: [{ Name: 'photos', Driver: 'local', Options }],
   });
-  expect(troubles(findings)).toEqual(
+  expect(troubles(problems)).toEqual(
     Array(count).fill(expect.stringMatching(/^warning unshared-volume gallery.*swarm-2/)),
   );
 });

@@ -2,8 +2,8 @@ import type { Service } from '../../api';
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
 import { mountsFileServer } from '../../observation/data/mounts';
-import { aboutService, shortList } from '../../observation/finding';
 import { isRunning, nodeNameOf, tasksByService } from '../../observation/observation';
+import { aboutService, shortList } from '../../observation/swarm-problem';
 import type { Cause } from '../cause';
 import type { ExaminedSwarm, Sign } from '../in-swarm';
 

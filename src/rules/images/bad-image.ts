@@ -1,4 +1,4 @@
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { imageProblem } from '../../stack/deploy/image';
 import type { Cause } from '../cause';

@@ -1,5 +1,5 @@
 import { changePartTo } from '../../stack/checks/change-to';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { imageProblem } from '../../stack/deploy/image';
 import type { Cause } from '../cause';

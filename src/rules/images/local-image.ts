@@ -4,7 +4,7 @@ import type { Problem } from '../../problems/problem';
 import { constraintText } from '../../simulation/swarm/constraint';
 import { capacityFor, demandOf, isPinned } from '../../stack/checks/cluster/capacity';
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import type { ComposeService } from '../../stack/compose/types';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { taggedImage } from '../../stack/deploy/image';

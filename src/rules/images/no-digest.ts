@@ -1,5 +1,5 @@
 import { say } from '../../formats/message';
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import type { Problem } from '../../problems/problem';
 import { nodesFor } from '../../stack/change/changed-service';
 import { imageOf } from '../../stack/change/specs';

@@ -1,6 +1,6 @@
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import type { Problem } from '../../problems/problem';
 import type { TrialService } from '../../stack/change/changed-service';
 import { taggedImage } from '../../stack/deploy/image';

@@ -1,18 +1,18 @@
 import type { Service } from '../../api';
 import { say } from '../../formats/message';
-import type { SwarmProblem } from '../../observation/finding';
-import { aboutNetwork } from '../../observation/finding';
 import { editFix, joinSentences } from '../../observation/fixes';
 import type { Observation } from '../../observation/observation';
 import { isJob, stackOf } from '../../observation/observation';
 import { nameOwners } from '../../observation/peers';
 import { replicasOf } from '../../observation/slots';
+import type { SwarmProblem } from '../../observation/swarm-problem';
+import { aboutNetwork } from '../../observation/swarm-problem';
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
 import type { FileContents } from '../../stack/checks/contents';
-import type { Message } from '../../stack/checks/diagnostic';
 import { runningTextsOn, stackTextsOn, usesName } from '../../stack/checks/discovery/name-users';
 import type { Neighbours } from '../../stack/checks/discovery/neighbours';
 import { ownServices } from '../../stack/checks/discovery/neighbours';
+import type { Message } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import type { Cause, TroubleOf } from '../cause';
@@ -226,12 +226,12 @@ function findSharedNames(swarm: Observation, words: NonNullable<Cause['onTrace']
 }
 
 /** Turns an ambiguous name into a note if no service on its network uses it. */
-function asNoteIfUnused(finding: SwarmProblem, swarm: ExaminedSwarm, { tried }: ReportScope): SwarmProblem {
-  const { code, host, subject } = finding;
-  if (host === undefined) return finding;
+function asNoteIfUnused(problem: SwarmProblem, swarm: ExaminedSwarm, { tried }: ReportScope): SwarmProblem {
+  const { code, host, subject } = problem;
+  if (host === undefined) return problem;
 
   const isUsed =
     tried.some((connection) => connection.code === code && connection.host === host) ||
     usesName(runningTextsOn(swarm, subject.name), host, subject.name);
-  return isUsed ? finding : { ...finding, severity: 'note' };
+  return isUsed ? problem : { ...problem, severity: 'note' };
 }

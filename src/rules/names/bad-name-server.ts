@@ -1,5 +1,5 @@
 import { isValid } from 'ipaddr.js';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';

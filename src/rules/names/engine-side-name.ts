@@ -1,8 +1,8 @@
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
-import { reportAtHost, severityAtHost } from './host-findings';
+import { reportAtHost, severityAtHost } from './host-problems';
 import { listLookups } from './lookups';
 
 export const engineSideName: Cause = {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isReported, severitiesOf } from '../check/testing/findings';
+import { isReported, severitiesOf } from '../check/testing/problems';
 
 it.each([
   ['localhost', ['error']],

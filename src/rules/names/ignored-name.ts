@@ -1,11 +1,11 @@
-import { say } from '../../stack/checks/diagnostic';
 import { bareName } from '../../stack/checks/discovery/names';
+import { say } from '../../stack/checks/file-problem';
 import { isEnvFileEntry } from '../../stack/checks/stack-view';
 import { aliasFixes } from '../../stack/fixes/container-names';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
-import { changeHostTo, reportAtHost, severityAtHost } from './host-findings';
+import { changeHostTo, reportAtHost, severityAtHost } from './host-problems';
 import { listLookups } from './lookups';
 import { unknownName } from './unknown-name';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isReported } from '../check/testing/findings';
+import { isReported } from '../check/testing/problems';
 
 const calling = (host: string, more = {}) => ({
   image: 'shop',

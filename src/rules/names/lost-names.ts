@@ -1,5 +1,5 @@
 import { say } from '../../formats/message';
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
 import type { ChangeFacts } from '../on-copy';

@@ -1,7 +1,7 @@
 import { say } from '../../formats/message';
-import { hostnameOf } from '../../observation/finding';
 import { findGossipGaps, isCutOff } from '../../observation/gossip';
 import type { Observation } from '../../observation/observation';
+import { hostnameOf } from '../../observation/swarm-problem';
 import type { Cause } from '../cause';
 import type { Sign } from '../in-swarm';
 import { describeGossipGap, gossipPortClosed } from '../networks/gossip-port-closed';

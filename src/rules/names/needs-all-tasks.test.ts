@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { english } from '../../stack/checks/diagnostic';
+import { english } from '../../stack/checks/file-problem';
 import { loadStack } from '../../stack/compose/load';
 import { checkStacks } from '../check/check';
 
-function findings(code: string, services: object, settings = '') {
+function problems(code: string, services: object, settings = '') {
   const text = JSON.stringify({ services, configs: { site: { file: 'site' } } });
   const stack = loadStack({ files: [{ name: 's.yml', text }], folder: '/s', env: {} });
   return checkStacks([{ stack }], { contents: new Map([['/s/site', btoa(settings)]]) }).filter(
-    (finding) => finding.code === code,
+    (problem) => problem.code === code,
   );
 }
 
@@ -18,7 +18,7 @@ describe.each([
   ['traefik', 'app:\n  loadBalancer:\n    PIN\n    servers: [{url: "http://HOST"}]', 'sticky: {cookie: {}}'],
 ])('%s', (image, settings, pinning) => {
   const count = (host: string, pin: string, deploy: object) =>
-    findings(
+    problems(
       'needs-all-tasks',
       { front: { image, command: ['/site'], configs: ['site'] }, chat: { image: 'acme/chat', deploy } },
       settings.replace('HOST', host).replace('PIN', pin),
@@ -41,12 +41,12 @@ it.each([
   ['false', 'sticky.cookie=true', 0],
 ])('lbswarm=%s with %s gives %d warnings', (isVirtual, sticky, count) => {
   const labels = [`traefik.swarm.lbswarm=${isVirtual}`, `traefik.http.services.chat.loadbalancer.${sticky}`];
-  expect(findings('needs-all-tasks', { chat: { image: 'x', deploy: { replicas: 2, labels } } })).toHaveLength(count);
+  expect(problems('needs-all-tasks', { chat: { image: 'x', deploy: { replicas: 2, labels } } })).toHaveLength(count);
 });
 
 it('a sticky cookie needs no warning with one task, or in a service that Traefik skips', () => {
   const labels = ['traefik.swarm.lbswarm=true', 'traefik.http.services.chat.loadbalancer.sticky.cookie=true'];
-  const warnings = (deploy: object) => findings('needs-all-tasks', { chat: { image: 'x', deploy } });
+  const warnings = (deploy: object) => problems('needs-all-tasks', { chat: { image: 'x', deploy } });
 
   expect(warnings({ labels })).toEqual([]);
   expect(warnings({ replicas: 2, labels: [...labels, 'traefik.enable=false'] })).toEqual([]);
@@ -56,7 +56,7 @@ it('check doesn’t take a container’s hostname for a virtual IP', () => {
   const chat = { image: 'x', hostname: 'room', deploy: { replicas: 2 } };
   const settings = 'upstream app { ip_hash; server room:80; }';
   expect(
-    findings('needs-all-tasks', { front: { image: 'nginx', command: ['/site'], configs: ['site'] }, chat }, settings),
+    problems('needs-all-tasks', { front: { image: 'nginx', command: ['/site'], configs: ['site'] }, chat }, settings),
   ).toEqual([]);
 });
 
@@ -67,10 +67,10 @@ it.each([
   ['none', /isn’t cut off/, 0],
   ['bridge', /ignores "network_mode"/, 1],
 ])('network_mode %s says what the service loses', (network_mode, loss, fixes) => {
-  const [finding] = findings('ignored-key', { app: { image: 'x', network_mode } });
+  const [problem] = problems('ignored-key', { app: { image: 'x', network_mode } });
 
-  expect(english(finding!.message)).toMatch(loss);
-  expect(finding!.fixes).toHaveLength(fixes);
+  expect(english(problem!.message)).toMatch(loss);
+  expect(problem!.fixes).toHaveLength(fixes);
 });
 
 it.each([
@@ -86,6 +86,6 @@ it.each([
       chat: { image: 'acme/chat', deploy: { replicas } },
     };
     const settings = `scrape_configs: [{dns_sd_configs: [{names: [${name}], type: A, port: 80}]}]`;
-    expect(findings('needs-all-tasks', services, settings)).toHaveLength(count);
+    expect(problems('needs-all-tasks', services, settings)).toHaveLength(count);
   },
 );

@@ -3,7 +3,7 @@ import { choosesVirtualIP, disablesTraefik, pinsClients } from '../../formats/pr
 import { changePartTo } from '../../stack/checks/change-to';
 import { capacityFor, demandOf } from '../../stack/checks/cluster/capacity';
 import { settingFiles, settingTexts } from '../../stack/checks/contents';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import type { ComposeService } from '../../stack/compose/types';
 import { traefikPairsOf } from '../../stack/proxies/pairs';

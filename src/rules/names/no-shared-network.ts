@@ -1,4 +1,4 @@
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import { joinFixes, proxyJoinFixes } from '../../stack/checks/join-network';
 import type { ComposeService } from '../../stack/compose/types';
 import { hasUnknownPart } from '../../stack/compose/unknown';
@@ -9,7 +9,7 @@ import type { FileFacts } from '../in-files';
 import { gossipPortClosed } from '../networks/gossip-port-closed';
 import { listProxiedServices } from '../routes/proxied-services';
 import { wrongNetwork } from '../routes/wrong-network';
-import { reportAtHost, severityAtHost } from './host-findings';
+import { reportAtHost, severityAtHost } from './host-problems';
 import { ignoredName } from './ignored-name';
 import type { Lookup } from './lookups';
 import { listLookups } from './lookups';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findingsOf } from '../check/testing/findings';
+import { problemsOf } from '../check/testing/problems';
 
 const flag = (host: string) => [`--providers.swarm.endpoint=tcp://${host}:2377`];
 
@@ -18,5 +18,5 @@ it.each<[object, string[]]>([
   };
   const files = { 'main.yml': 'providers: {swarm: {endpoint: "tcp://127.0.0.1:2377"}}' };
 
-  expect(findingsOf('own-localhost', stack, { files }).map(({ marked }) => marked)).toEqual(marks);
+  expect(problemsOf('own-localhost', stack, { files }).map(({ marked }) => marked)).toEqual(marks);
 });

@@ -1,16 +1,16 @@
 import { changePartTo } from '../../stack/checks/change-to';
-import { say } from '../../stack/checks/diagnostic';
 import { usualPorts } from '../../stack/checks/discovery/served-ports';
 import { findSharers } from '../../stack/checks/discovery/texts';
 import { namesServer } from '../../stack/checks/discovery/wanted-server';
 import { serviceFacts } from '../../stack/checks/effective-service';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import type { ComposeService } from '../../stack/compose/types';
 import { settingOf } from '../../stack/proxies/traefik-setup';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
-import { reportAtHost } from './host-findings';
+import { reportAtHost } from './host-problems';
 import type { Lookup } from './lookups';
 import { listLookups } from './lookups';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { findingsOf } from '../check/testing/findings';
+import { problemsOf } from '../check/testing/problems';
 
 const findings = (service: object, others: object = {}) =>
-  findingsOf('own-name-too-late', {
+  problemsOf('own-name-too-late', {
     services: { broker: { image: 'acme/broker', healthcheck: { test: 'ping' }, ...service }, ...others },
   });
 

@@ -1,7 +1,7 @@
-import { say } from '../../stack/checks/diagnostic';
 import { gatingHealthTest } from '../../stack/checks/discovery/health';
 import type { ServiceText } from '../../stack/checks/discovery/texts';
 import { serviceTexts, settingsIn } from '../../stack/checks/discovery/texts';
+import { say } from '../../stack/checks/file-problem';
 import type { ComposeService } from '../../stack/compose/types';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { editFix } from '../../stack/fixes/fix';

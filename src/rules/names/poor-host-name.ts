@@ -1,5 +1,5 @@
-import { say } from '../../stack/checks/diagnostic';
 import { serviceTexts } from '../../stack/checks/discovery/texts';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';

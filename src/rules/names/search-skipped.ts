@@ -3,7 +3,7 @@ import { describedImage } from '../../stack/checks/discovery/served-ports';
 import type { Cause, TroubleOf } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
-import { changeHostTo, reportAtHost } from './host-findings';
+import { changeHostTo, reportAtHost } from './host-problems';
 import { listLookups } from './lookups';
 
 export const searchSkipped: Cause = {

@@ -1,12 +1,12 @@
 import { isTerminal } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { aboutNetwork, hostnameOf, shortList } from '../../observation/finding';
 import type { Advice } from '../../observation/fixes';
 import { restartedNodes, restartLosesQuorum } from '../../observation/nodes';
 import type { Observation } from '../../observation/observation';
 import { addressesOf, byID, isDown, timeInState } from '../../observation/observation';
 import { gossipTime, serviceRecordsOf } from '../../observation/records';
+import { aboutNetwork, hostnameOf, shortList } from '../../observation/swarm-problem';
 import type { Cause, TroubleOf } from '../cause';
 import type { Sign } from '../in-swarm';
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { findingsOf } from '../check/testing/findings';
+import { problemsOf } from '../check/testing/problems';
 
 const networks = ['back'];
 const client = (environment: object) => ({ image: 'acme/app', environment, networks });
 const rows = { image: 'postgres:17', networks };
 const messagesOf = (services: object, back: object, beside: object[] = []) =>
-  findingsOf('unknown-name', { services, networks: { back } }, { beside }).map(({ message }) => message);
+  problemsOf('unknown-name', { services, networks: { back } }, { beside }).map(({ message }) => message);
 
 describe.each([{}, { attachable: true }, { external: true }])('on the network %j, an unused server', (back) => {
   const isOffered = (services: object) => messagesOf(services, back).some((text) => text.includes('"rows"'));

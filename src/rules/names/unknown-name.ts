@@ -1,12 +1,12 @@
-import { shortList } from '../../observation/finding';
-import { say } from '../../stack/checks/diagnostic';
+import { shortList } from '../../observation/swarm-problem';
 import { bareName } from '../../stack/checks/discovery/names';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
-import { changeHostTo, reportAtHost, severityAtHost } from './host-findings';
+import { changeHostTo, reportAtHost, severityAtHost } from './host-problems';
 import type { Lookup } from './lookups';
 import { listLookups } from './lookups';
 

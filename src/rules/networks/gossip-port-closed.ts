@@ -1,10 +1,10 @@
 import type { Node } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { aboutNode, hostnameOf } from '../../observation/finding';
 import type { GossipGap } from '../../observation/gossip';
 import { findGossipGaps, isCutOff } from '../../observation/gossip';
 import { addressesOf } from '../../observation/observation';
+import { aboutNode, hostnameOf } from '../../observation/swarm-problem';
 import type { Cause, TroubleOf } from '../cause';
 import type { Sign } from '../in-swarm';
 import { withLostNames } from '../nodes/engine-fault';

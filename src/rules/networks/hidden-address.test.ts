@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isReported } from '../check/testing/findings';
+import { isReported } from '../check/testing/problems';
 
 function isHidden(address: string, service: object = {}, back: object = {}, networks?: object[]) {
   const web = { image: 'shop', networks: ['back'], environment: { DB_HOST: address }, ...service };

@@ -1,5 +1,5 @@
 import { changeTo } from '../../stack/checks/change-to';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import { joinedNetworks } from '../../stack/convert/objects';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';

@@ -1,5 +1,5 @@
 import { memoizeByObject } from '../../simulation/runtime/once';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { networksOf } from '../../stack/convert/objects';
 import { editFix } from '../../stack/fixes/fix';

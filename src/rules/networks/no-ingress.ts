@@ -1,6 +1,6 @@
 import { say } from '../../formats/message';
-import { shortList } from '../../observation/finding';
 import type { Observation } from '../../observation/observation';
+import { shortList } from '../../observation/swarm-problem';
 import type { Cause } from '../cause';
 import type { Sign } from '../in-swarm';
 

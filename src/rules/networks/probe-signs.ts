@@ -1,8 +1,8 @@
 // Turns a probe's results into errors, with the words of a cause.
 import type { Node } from '../../api';
 import { say } from '../../formats/message';
-import { aboutNode, hostnameOf, shortList, theSwarm } from '../../observation/finding';
 import type { BrokenPaths, ProbedNetwork } from '../../observation/probed';
+import { aboutNode, hostnameOf, shortList, theSwarm } from '../../observation/swarm-problem';
 import type { Sign } from '../in-swarm';
 
 type Words = Omit<Sign, 'severity' | 'subject'>;

@@ -1,9 +1,9 @@
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { aboutNetwork } from '../../observation/finding';
 import type { Observation } from '../../observation/observation';
 import type { SubnetUse } from '../../observation/subnets';
 import { isNearlyFull, servicesOn, subnetsOf, subnetUses } from '../../observation/subnets';
+import { aboutNetwork } from '../../observation/swarm-problem';
 import type { Cause, TroubleOf } from '../cause';
 import type { Sign } from '../in-swarm';
 import { networkReplacementFix } from './replacement';

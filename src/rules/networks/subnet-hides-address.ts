@@ -1,9 +1,9 @@
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { aboutNetwork, hostnameOf, shortList } from '../../observation/finding';
 import type { Observation } from '../../observation/observation';
 import { addressesOf } from '../../observation/observation';
 import { servicesOn, subnetsOf } from '../../observation/subnets';
+import { aboutNetwork, hostnameOf, shortList } from '../../observation/swarm-problem';
 import { cidrsOverlap, parsePrefix } from '../../simulation/network/ipam';
 import { containsAddress, parseAddress } from '../../simulation/network/ipam/prefix';
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';

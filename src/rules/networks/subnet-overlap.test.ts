@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { diagnose, readObservation } from '../../diagnosis';
 import { testSwarm, troubles } from '../../diagnosis/testing/swarm';
-import { findingsOf, severitiesOf } from '../check/testing/findings';
+import { problemsOf, severitiesOf } from '../check/testing/problems';
 
 const stackOn = (subnet: string) => ({
   services: { web: { image: 'nginx', networks: ['back'] } },
@@ -17,11 +17,11 @@ it.each(['bridge', 'macvlan'])('a node’s known %s network takes the place of t
   const IPAM = { Config: [{ Subnet: '172.30.0.0/16' }] };
   const cluster = { networks: [{ Id: 'a', Name: 'office', Scope: 'local', Driver, IPAM }] };
 
-  expect(findingsOf('subnet-overlap', stackOn('172.30.1.0/24'), { cluster })).toMatchObject([
+  expect(problemsOf('subnet-overlap', stackOn('172.30.1.0/24'), { cluster })).toMatchObject([
     { message: expect.stringContaining('"office"') },
   ]);
-  expect(findingsOf('subnet-overlap', stackOn('172.17.1.0/24'), { cluster })).toEqual([]);
-  expect(findingsOf('subnet-overlap', stackOn('172.17.1.0/24'))).toHaveLength(1);
+  expect(problemsOf('subnet-overlap', stackOn('172.17.1.0/24'), { cluster })).toEqual([]);
+  expect(problemsOf('subnet-overlap', stackOn('172.17.1.0/24'))).toHaveLength(1);
 });
 
 it.each([
@@ -34,5 +34,5 @@ it.each([
   await create('api', { network: 'backend', on: node });
   await pass(60);
 
-  expect(troubles(diagnose(await readObservation(client)).findings)).toEqual([expect.stringMatching(fix)]);
+  expect(troubles(diagnose(await readObservation(client)).problems)).toEqual([expect.stringMatching(fix)]);
 });

@@ -1,8 +1,8 @@
 import type { NetworkResource, Task } from '../../api';
 import { say } from '../../formats/message';
-import { shortList } from '../../observation/finding';
 import type { Observation } from '../../observation/observation';
 import { subnetsOf } from '../../observation/subnets';
+import { shortList } from '../../observation/swarm-problem';
 import { cidrsOverlap, parsePrefix } from '../../simulation/network/ipam';
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
 import type { StackView } from '../../stack/checks/stack-view';

@@ -19,8 +19,8 @@ async function swarmOn(network: { Driver?: string; Scope?: string; Options?: Rec
   const observation = await readObservation(swarm.client);
   return (...versions: string[]) => {
     const named = Object.fromEntries(versions.map((version, at) => [`swarm-${at + 1}`, version]));
-    const { findings, unchecked } = diagnose({ ...observation, nodes: withEngines(observation.nodes!, named) });
-    return { found: troubles(findings).join('\n'), unchecked: unchecked.map(english).join('\n') };
+    const { problems, unchecked } = diagnose({ ...observation, nodes: withEngines(observation.nodes!, named) });
+    return { found: troubles(problems).join('\n'), unchecked: unchecked.map(english).join('\n') };
   };
 }
 
@@ -60,8 +60,8 @@ async function swarmWith(options: ServiceOptions) {
 
   return (version: string, edit = (same: Observation) => same) => {
     const versions = { 'swarm-1': version, 'swarm-2': version, 'swarm-3': version };
-    const { findings } = diagnose(edit({ ...observation, nodes: withEngines(observation.nodes!, versions) }));
-    const alarms = findings.filter(({ severity }) => severity !== 'note');
+    const { problems } = diagnose(edit({ ...observation, nodes: withEngines(observation.nodes!, versions) }));
+    const alarms = problems.filter(({ severity }) => severity !== 'note');
     return alarms.map(({ code, message, fix }) => `${code}: ${english(message)} ${fix && english(fix)}`).join('\n');
   };
 }
@@ -73,7 +73,7 @@ it('the diagnosis warns of engine 28.0.0 only if a service uses the routing mesh
   expect((await swarmWith({}))('28.0.0')).toBe('');
 });
 
-it('a finding about missing names advises an upgrade only before engine 29.9.0', async () => {
+it('a problem about missing names advises an upgrade only before engine 29.9.0', async () => {
   const on = await swarmWith({});
   const withoutOneName = (swarm: Observation): Observation => {
     const lost = swarm.tasks?.find(({ NodeID }) => NodeID !== swarm.self?.NodeID)?.ID ?? '';
@@ -116,7 +116,7 @@ it('no advice leads to an engine on which a task can’t reach its own node', as
   const seen = await readObservation(swarm.client);
   const adviceOn = (version: string) =>
     diagnose({ ...seen, nodes: withEngines(seen.nodes ?? [], { 'swarm-2': version }) })
-      .findings.filter(({ code }) => code === 'engine-fault')
+      .problems.filter(({ code }) => code === 'engine-fault')
       .map(({ fix }) => fix && english(fix));
 
   for (const version of ['29.1.3', '29.8.0', '29.9.3']) {

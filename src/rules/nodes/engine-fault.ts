@@ -3,7 +3,6 @@ import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
-import { hostnameOf, shortList, theSwarm } from '../../observation/finding';
 import { joinSentences } from '../../observation/fixes';
 import type { Observation } from '../../observation/observation';
 import {
@@ -16,6 +15,7 @@ import {
   tasksByService,
 } from '../../observation/observation';
 import type { ProbedNetwork } from '../../observation/probed';
+import { hostnameOf, shortList, theSwarm } from '../../observation/swarm-problem';
 import type { Cause } from '../cause';
 import { pullErrorIn } from '../images/image-missing';
 import type { Sign } from '../in-swarm';
@@ -146,7 +146,7 @@ function has(node: Node, { releases }: Pick<EngineFault, 'releases'>): boolean {
 export const agreeOnEncryption = (a: Node, b: Node): boolean =>
   !versionOf(a) || !versionOf(b) || has(a, otherEncryption) === has(b, otherEncryption);
 
-const findingOf = (fault: Omit<EngineFault, 'affects'>, networks = '') => ({
+const problemOf = (fault: Omit<EngineFault, 'affects'>, networks = '') => ({
   message: fault.message(networks),
   fix: fault.fix,
   cause: fault.report,
@@ -155,7 +155,7 @@ const findingOf = (fault: Omit<EngineFault, 'affects'>, networks = '') => ({
 /** Its `cause` is that of the rule about the engines' versions, so that the two merge. */
 function findUnreadablePackets(probed: ProbedNetwork): Sign[] {
   return describePaths(probed, 'engines', ({ where }) => ({
-    ...findingOf(otherEncryption),
+    ...problemOf(otherEncryption),
     message: say(
       'An unencrypted network works {0}, but the encrypted one carries no traffic: the engine versions differ.',
       where,
@@ -163,17 +163,17 @@ function findUnreadablePackets(probed: ProbedNetwork): Sign[] {
   }));
 }
 
-/** Adds the engines' own bug to the fix of a finding about missing DNS records, if one of the nodes has that bug. */
-export function withLostNames(finding: Sign, nodes: readonly Node[]): Sign {
+/** Adds the engines' own bug to the fix of a problem about missing DNS records, if one of the nodes has that bug. */
+export function withLostNames(problem: Sign, nodes: readonly Node[]): Sign {
   const faulty = nodes.filter((node) => has(node, lostNames));
-  if (faulty.length === 0) return finding;
+  if (faulty.length === 0) return problem;
 
   const advice = say(
     'If the port is open, upgrade {0} to Docker {1} or later. Engines before 29.9.0 can lose names after a node has restarted or was briefly unreachable.',
     shortList(faulty.map(hostnameOf)),
     soundRelease,
   );
-  return { ...finding, fix: joinSentences(finding.fix, advice) };
+  return { ...problem, fix: joinSentences(problem.fix, advice) };
 }
 
 const evidenceOf = ({ report }: Pick<EngineFault, 'report'>, nodes: readonly Node[]): Message[] => [
@@ -201,7 +201,7 @@ function pullFaults(swarm: Observation): Sign[] {
 
   return [
     {
-      ...findingOf(ignoredLocalImage, shortList(hit.map(({ Spec }) => Spec.Name))),
+      ...problemOf(ignoredLocalImage, shortList(hit.map(({ Spec }) => Spec.Name))),
       severity: 'warning',
       subject: theSwarm,
       evidence: evidenceOf(ignoredLocalImage, faulty),
@@ -235,7 +235,7 @@ function ownNodeFaults(swarm: Observation): Sign[] {
 
   return [
     {
-      ...findingOf(closedOwnNode, shortList(uses.map(({ service }) => service.Spec.Name))),
+      ...problemOf(closedOwnNode, shortList(uses.map(({ service }) => service.Spec.Name))),
       severity: 'note',
       subject: theSwarm,
       evidence: evidenceOf(
@@ -274,7 +274,7 @@ function networkFaults({ nodes = [], networks = [], tasks = [] }: Observation): 
     const shown = hit.flatMap(nodesOn).filter((node) => fault === otherEncryption || has(node, fault));
     return [
       {
-        ...findingOf(fault, shortList(hit.map(({ Name }) => Name))),
+        ...problemOf(fault, shortList(hit.map(({ Name }) => Name))),
         severity: 'warning',
         subject: theSwarm,
         evidence: evidenceOf(fault, shown),

@@ -1,7 +1,7 @@
 // What the causes share whose swarm can't afford to lose a manager.
 import { say } from '../../formats/message';
-import { hostnameOf, shortList, theSwarm } from '../../observation/finding';
 import type { Observation } from '../../observation/observation';
+import { hostnameOf, shortList, theSwarm } from '../../observation/swarm-problem';
 import type { Sign } from '../in-swarm';
 
 /** Returns the sign with a cause's words, if the swarm has just `count` managers. */

@@ -1,10 +1,10 @@
 // What the causes about nodes that are down or unreachable share.
 import type { Node } from '../../api';
 import { say } from '../../formats/message';
-import { aboutNode, hostnameOf, shortList, verbatim } from '../../observation/finding';
 import { lostLabels, successorOf } from '../../observation/nodes';
 import type { Observation } from '../../observation/observation';
 import { addressesOf, byID, isDown, tasksByNode } from '../../observation/observation';
+import { aboutNode, hostnameOf, shortList, verbatim } from '../../observation/swarm-problem';
 import type { Sign } from '../in-swarm';
 
 export interface LostNode {

@@ -1,6 +1,6 @@
 import { say } from '../../formats/message';
-import { shortList, theSwarm, verbatim } from '../../observation/finding';
 import type { Observation } from '../../observation/observation';
+import { shortList, theSwarm, verbatim } from '../../observation/swarm-problem';
 import type { Cause } from '../cause';
 import type { Sign } from '../in-swarm';
 

@@ -1,6 +1,6 @@
 import { parseConstraints } from '../../simulation/swarm/constraint';
 import { changeTo } from '../../stack/checks/change-to';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { readValue } from '../../stack/compose/unknown';
 import type { Path } from '../../stack/yaml/values';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findingsOf, isReported } from '../check/testing/findings';
+import { isReported, problemsOf } from '../check/testing/problems';
 
 const placed = (placement: object, more = {}) => ({
   services: { web: { image: 'nginx', deploy: { placement, ...more } } },
@@ -24,7 +24,7 @@ it.each([
 });
 
 it('a preference without a label is a note for a built-in key, and otherwise a warning with a fix', () => {
-  const spreadOver = (spread: string) => findingsOf('ignored-preference', placed({ preferences: [{ spread }] }));
+  const spreadOver = (spread: string) => problemsOf('ignored-preference', placed({ preferences: [{ spread }] }));
 
   expect(spreadOver('node.labels.rack')).toEqual([]);
   expect(spreadOver('node.id')).toMatchObject([
@@ -51,7 +51,7 @@ describe('too many replicas', () => {
     const service = { image: 'nginx', deploy: { resources: { reservations } } };
     const cluster = { nodes: [{ name: 'a', role: 'manager', cpus: 2, memory: '4G' }] };
 
-    const found = findingsOf('too-many-replicas', { services: { web: service, api: service } }, { cluster });
+    const found = problemsOf('too-many-replicas', { services: { web: service, api: service } }, { cluster });
     expect(found.map(({ message }) => message)).toEqual(expected);
   });
 });
@@ -80,5 +80,5 @@ it.each([
   ['labels.disk == ssd', 'node.labels.disk == ssd'],
   ['node.rol == manager', 'node.role == manager'],
 ])('the constraint %s gets the key that it probably means', (constraint, meant) => {
-  expect(findingsOf('impossible-constraint', placed({ constraints: [constraint] }))[0]?.fixed).toContain(meant);
+  expect(problemsOf('impossible-constraint', placed({ constraints: [constraint] }))[0]?.fixed).toContain(meant);
 });

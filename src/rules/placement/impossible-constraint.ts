@@ -2,7 +2,7 @@ import { closestSpelling } from '../../formats/spelling';
 import type { Constraint } from '../../simulation/swarm/constraint';
 import { parseConstraints } from '../../simulation/swarm/constraint';
 import { changeTo } from '../../stack/checks/change-to';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { removalFix } from '../../stack/fixes/fix';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { findingsAt } from '../../diagnosis/testing/findings';
 import type { ServiceFacts } from '../../diagnosis/testing/timeline';
-import { findingsOf } from '../check/testing/findings';
+import { problemsOf } from '../check/testing/problems';
 
 it.each([
   [7, false],
@@ -9,7 +9,7 @@ it.each([
 ])('the reasons of %i nodes are cut: %s', (count, isCut) => {
   const nodes = Array.from({ length: count }, (_, index) => ({ name: `n${index}`, role: 'manager' }));
   const web = { image: 'nginx', deploy: { placement: { constraints: ['node.labels.disk == ssd'] } } };
-  const [finding] = findingsOf('no-suitable-node', { services: { web } }, { cluster: { nodes } });
+  const [finding] = problemsOf('no-suitable-node', { services: { web } }, { cluster: { nodes } });
 
   expect(finding?.message.includes(' more')).toBe(isCut);
 });

@@ -1,9 +1,9 @@
 import { say } from '../../formats/message';
-import { verbatim } from '../../observation/finding';
 import { unpinFix } from '../../observation/fixes';
 import { isGlobal, isJob } from '../../observation/observation';
 import type { ServiceView } from '../../observation/slots';
 import { nodeMeetsConstraints } from '../../observation/slots';
+import { verbatim } from '../../observation/swarm-problem';
 import type { Cause } from '../cause';
 import type { Symptom } from '../in-swarm';
 

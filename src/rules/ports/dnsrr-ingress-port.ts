@@ -1,6 +1,6 @@
 import type { Fix } from '../../problems/fix';
 import { changeTo } from '../../stack/checks/change-to';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import type { ComposePort } from '../../stack/compose/types';
 import { replacementFix } from '../../stack/fixes/fix';

@@ -1,5 +1,5 @@
 import { portWarning } from '../../formats/ports';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { removalFix } from '../../stack/fixes/fix';
 import type { Path } from '../../stack/yaml/values';

@@ -1,6 +1,6 @@
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
-import { say } from '../../stack/checks/diagnostic';
 import { ownServices } from '../../stack/checks/discovery/neighbours';
+import { say } from '../../stack/checks/file-problem';
 import { portsClash, toComposePort } from '../../stack/compose/port-clash';
 import type { ComposePort } from '../../stack/compose/types';
 import type { Cause } from '../cause';

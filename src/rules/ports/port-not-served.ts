@@ -1,6 +1,6 @@
 import { changePartTo } from '../../stack/checks/change-to';
-import { say } from '../../stack/checks/diagnostic';
 import { isServed, usualPorts } from '../../stack/checks/discovery/served-ports';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { losesTls } from '../../stack/fixes/ports';

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { findingsOf, isReported } from '../check/testing/findings';
+import { isReported, problemsOf } from '../check/testing/problems';
 
 const ingress = { target: 80, published: 8080 };
 const host = { ...ingress, mode: 'host' };
 const publishing = (...ports: object[]) => ({ image: 'nginx', ports });
 
 describe('a port conflict', () => {
-  const messagesOf = (services: object) => findingsOf('port-conflict', { services }).map(({ message }) => message);
+  const messagesOf = (services: object) => problemsOf('port-conflict', { services }).map(({ message }) => message);
 
   it('spares two services only if both use the host mode, or let the swarm choose the number', () => {
     const chosen = publishing({ target: 80, published: 0 });
@@ -47,7 +47,7 @@ describe('a port on which the image doesn’t listen', () => {
 
   it('gets no fix that would send TLS to a plain port', () => {
     const calling = (API_URL: string) =>
-      findingsOf('port-not-served', {
+      problemsOf('port-not-served', {
         services: { api: { image: 'nginx' }, web: { image: 'shop', environment: { API_URL } } },
       });
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isReported } from '../check/testing/findings';
+import { isReported } from '../check/testing/problems';
 
 const web = { image: 'nginx', volumes: ['./site.conf:/etc/nginx/nginx.conf'] };
 const api = { image: 'shop', deploy: { endpoint_mode: 'dnsrr' } };

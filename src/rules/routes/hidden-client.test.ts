@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isReported } from '../check/testing/findings';
+import { isReported } from '../check/testing/problems';
 
 const allowList = 'traefik.http.middlewares.a.ipallowlist.sourcerange=192.0.2.0/24';
 

@@ -2,8 +2,8 @@
 import type { TraefikKey, TraefikLabel, TraefikReference } from '../../formats/proxies/traefik/labels';
 import { disablesTraefik, findTraefikReferences, readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import { memoizeByObject } from '../../simulation/runtime/once';
-import type { Message } from '../../stack/checks/diagnostic';
 import type { Neighbours } from '../../stack/checks/discovery/neighbours';
+import type { Message } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { findMeantName } from '../../stack/fixes/routers';

@@ -1,5 +1,5 @@
 import { disablesTraefik, isRuleLabel, isTraefikKey, readTraefikLabels } from '../../formats/proxies/traefik/labels';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import { followsSwarm } from '../../stack/checks/watchers';
 import { editFix } from '../../stack/fixes/fix';
 import { moveRouteLabels } from '../../stack/fixes/labels';

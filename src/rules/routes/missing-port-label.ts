@@ -1,6 +1,6 @@
-import { say } from '../../stack/checks/diagnostic';
 import type { EffectiveService } from '../../stack/checks/effective-service';
 import { serviceFacts } from '../../stack/checks/effective-service';
+import { say } from '../../stack/checks/file-problem';
 import { labelFix, namePortLabel } from '../../stack/fixes/labels';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { findingsOf } from '../check/testing/findings';
+import { problemsOf } from '../check/testing/problems';
 
 const volumes = ['/var/run/docker.sock:/var/run/docker.sock'];
 const traefik = { image: 'traefik:v3', command: ['--providers.swarm'] };
 const messagesOf = (services: object, cluster?: object) =>
-  findingsOf('needs-manager', { services }, cluster && { cluster }).map(({ message }) => message);
+  problemsOf('needs-manager', { services }, cluster && { cluster }).map(({ message }) => message);
 
 it('a proxy that lists services needs a manager, unless all nodes are managers', () => {
   const services = { proxy: { ...traefik, volumes } };

@@ -1,5 +1,5 @@
-import { say } from '../../stack/checks/diagnostic';
 import type { StackNames } from '../../stack/checks/discovery/names';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { commandAndEnvText, watchesSwarm } from '../../stack/checks/watchers';
 import { mountsSocket } from '../../stack/compose/socket';

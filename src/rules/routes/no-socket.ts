@@ -1,4 +1,4 @@
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import { commandAndEnvText, watchesSwarm } from '../../stack/checks/watchers';
 import { mountsSocket } from '../../stack/compose/socket';
 import { hasUnknownPart } from '../../stack/compose/unknown';

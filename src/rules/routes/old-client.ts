@@ -1,7 +1,7 @@
 import { minApiVersionOf } from '../../api/profile';
-import { say } from '../../stack/checks/diagnostic';
 import { serviceTexts } from '../../stack/checks/discovery/texts';
 import { serviceFacts } from '../../stack/checks/effective-service';
+import { say } from '../../stack/checks/file-problem';
 import type { ComposeService } from '../../stack/compose/types';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';

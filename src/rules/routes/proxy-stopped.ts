@@ -1,8 +1,8 @@
 import type { Service } from '../../api';
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
-import { theSwarm } from '../../observation/finding';
 import { attachmentsOf, runsNow, tasksByService } from '../../observation/observation';
+import { theSwarm } from '../../observation/swarm-problem';
 import type { Cause } from '../cause';
 import type { ExaminedSwarm, ReportScope, Sign } from '../in-swarm';
 

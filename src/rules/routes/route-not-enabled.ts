@@ -1,5 +1,5 @@
 import { isEnableLabel } from '../../formats/proxies/traefik/labels';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import { labelFix } from '../../stack/fixes/labels';
 import { traefikPairsOf } from '../../stack/proxies/pairs';
 import { hasSwarmProvider, isRead, readersOf } from '../../stack/proxies/traefik-setup';
@@ -34,7 +34,7 @@ function checkEnabled({ view, traefiks }: FileFacts, report: Report): void {
 }
 
 function reportNotEnabled({ view, key, rules: [rule] }: RoutedService, report: Report): void {
-  // A label on the containers has its own finding.
+  // A label on the containers has its own problem.
   if (!rule || traefikPairsOf(view, key).some(isEnableLabel)) return;
 
   const message = say('Traefik ignores "{0}", because it reads only services with the label traefik.enable=true.', key);

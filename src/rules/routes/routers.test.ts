@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { findingsOf, isReported } from '../check/testing/findings';
+import { isReported, problemsOf } from '../check/testing/problems';
 
 const networks = { edge: { external: true }, apart: { external: true } };
 const strict = '--providers.swarm.exposedByDefault=false';
@@ -19,7 +19,7 @@ describe('a route without traefik.enable', () => {
   const web = site(route('a'));
 
   it('gets the label, also if the proxy is in another stack', () => {
-    const [found] = findingsOf('route-not-enabled', stack({ web }), { beside: [stack({ proxy: proxy() })] });
+    const [found] = problemsOf('route-not-enabled', stack({ web }), { beside: [stack({ proxy: proxy() })] });
     expect(labelsAfter(found?.fixed, 'web')).toEqual([...route('a'), enable]);
   });
 
@@ -44,7 +44,7 @@ describe('a copied router', () => {
   const blog = site(route('b'));
 
   it('is renamed with its service, and the original stays', () => {
-    const found = findingsOf('copied-router', stack({ blog, web }));
+    const found = problemsOf('copied-router', stack({ blog, web }));
 
     expect(found.map(({ message }) => message)).toEqual([expect.stringMatching(/^"web" has a router named "web"/)]);
     expect(labelsAfter(found[0]?.fixed, 'blog')).toEqual(route('b', 'blog'));
@@ -53,7 +53,7 @@ describe('a copied router', () => {
 
   it('is found in another stack, and gets a name that is free there', () => {
     const beside = [stack({ web, news: site(route('c', 'blog')) })];
-    const [found] = findingsOf('copied-router', stack({ blog }), { beside });
+    const [found] = problemsOf('copied-router', stack({ blog }), { beside });
 
     expect(found?.message).toMatch(/^"other0_web"/);
     expect(labelsAfter(found?.fixed, 'blog')).toEqual(route('b', 'shop_blog'));
@@ -77,7 +77,7 @@ describe('a copied router', () => {
 it('offers the other usual name of an entry point', () => {
   const web = site(['traefik.http.routers.web.entrypoints=https']);
   const fixWith = (name: string) =>
-    findingsOf('unknown-entry-point', stack({ web, proxy: proxy(`--entrypoints.${name}.address=:443`) }))[0]?.fixed;
+    problemsOf('unknown-entry-point', stack({ web, proxy: proxy(`--entrypoints.${name}.address=:443`) }))[0]?.fixed;
 
   expect(fixWith('websecure')).toContain('entrypoints=websecure');
   expect(fixWith('mail')).toBeUndefined();

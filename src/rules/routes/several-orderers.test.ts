@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { Surroundings } from '../check/testing/findings';
-import { findingsOf } from '../check/testing/findings';
+import type { Surroundings } from '../check/testing/problems';
+import { problemsOf } from '../check/testing/problems';
 
 const stackOf = (deploy: object, challenge = 'tlschallenge') => ({
   services: { proxy: { image: 'traefik:v3.6', command: [`--certificatesresolvers.le.acme.${challenge}`], deploy } },
 });
-const findings = (stack: object, surroundings?: Surroundings) => findingsOf('several-orderers', stack, surroundings);
+const findings = (stack: object, surroundings?: Surroundings) => problemsOf('several-orderers', stack, surroundings);
 
 const global = (...constraints: string[]) => ({ mode: 'global', placement: { constraints } });
 const cluster = {

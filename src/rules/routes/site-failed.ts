@@ -1,7 +1,7 @@
 import { say } from '../../formats/message';
-import type { SwarmProblem } from '../../observation/finding';
-import { theSwarm } from '../../observation/finding';
 import { findLastSpell } from '../../observation/spells';
+import type { SwarmProblem } from '../../observation/swarm-problem';
+import { theSwarm } from '../../observation/swarm-problem';
 import type { Cause } from '../cause';
 
 export const siteFailed: Cause = {

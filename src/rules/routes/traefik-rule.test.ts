@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isReported } from '../check/testing/findings';
+import { isReported } from '../check/testing/problems';
 
 function isRefused(rule: string): boolean {
   const web = { image: 'shop', deploy: { labels: [`traefik.http.routers.web.rule=${rule}`] } };

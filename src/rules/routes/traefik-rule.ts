@@ -3,7 +3,7 @@ import type { RuleFault, RuleProtocol, RuleSyntax } from '../../formats/proxies/
 import { callsIn, checkedRule, placeholderIn } from '../../formats/proxies/traefik/rules';
 import { upgradeRule } from '../../formats/proxies/traefik/upgrade-rule';
 import type { Fix } from '../../problems/fix';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import { valueAt } from '../../stack/checks/stack-view';
 import { hasUnknownPart, readValue } from '../../stack/compose/unknown';
 import { replacementFix } from '../../stack/fixes/fix';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findingsOf } from '../check/testing/findings';
+import { problemsOf } from '../check/testing/problems';
 
 const traefik = (tag: string, more: object = {}) => ({
   image: `traefik:${tag}`,
@@ -8,12 +8,12 @@ const traefik = (tag: string, more: object = {}) => ({
 });
 
 /** Checks a service with these labels, in a stack with these proxies. */
-function findings(code: string, labels: object, ...proxies: object[]) {
+function problems(code: string, labels: object, ...proxies: object[]) {
   const others = Object.fromEntries(proxies.map((proxy, index) => [`proxy${index}`, proxy]));
   const services = { web: { image: 'nginx', deploy: { labels } }, ...others };
-  return findingsOf(code, { services, networks: { far: {} } });
+  return problemsOf(code, { services, networks: { far: {} } });
 }
-const summary = (found: ReturnType<typeof findingsOf>) => found.map(({ severity, marked }) => `${severity} ${marked}`);
+const summary = (found: ReturnType<typeof problemsOf>) => found.map(({ severity, marked }) => `${severity} ${marked}`);
 
 const elsewhere = { networks: ['far'] };
 const onlyEnabled = { command: ['--providers.docker.exposedbydefault=false'] };
@@ -34,7 +34,7 @@ describe('a label', () => {
     ['with a wrong value is an error', ['traefik.http.routers.a.priority=high'], [], ['error priority']],
     ['whose value a template fills in is sound', ['traefik.http.routers.a.priority={{ rank }}'], [], []],
   ])('%s', (_, labels, proxies, expected) => {
-    expect(summary(findings('traefik-setting', labels, ...proxies))).toEqual(expected);
+    expect(summary(problems('traefik-setting', labels, ...proxies))).toEqual(expected);
   });
 
   it.each([
@@ -45,11 +45,11 @@ describe('a label', () => {
     ['traefik.htp.routers.a.tls=true', 'traefik.http.routers.a.tls=true'],
     ['traefic.http.routers.a.tls=true', 'traefik.http.routers.a.tls=true'],
   ])('%s is corrected to %s', (wrong, right) => {
-    expect(findings('traefik-setting', [wrong])).toMatchObject([{ fixed: expect.stringContaining(`- ${right}\n`) }]);
+    expect(problems('traefik-setting', [wrong])).toMatchObject([{ fixed: expect.stringContaining(`- ${right}\n`) }]);
   });
 
   it('without a near name gets no quick fix', () => {
-    expect(findings('traefik-setting', ['traefik.http.routers.a.novelty=1'])).toMatchObject([{ fixed: undefined }]);
+    expect(problems('traefik-setting', ['traefik.http.routers.a.novelty=1'])).toMatchObject([{ fixed: undefined }]);
   });
 
   it.each([
@@ -60,12 +60,12 @@ describe('a label', () => {
     'traffik.http.limit=10',
     'com.example.team=shop',
   ])('such as %s may belong to another tool', (label) => {
-    expect(findings('traefik-setting', [label])).toEqual([]);
+    expect(problems('traefik-setting', [label])).toEqual([]);
   });
 
   it('is checked among the containers’ labels too', () => {
     const stack = { services: { web: { image: 'nginx', labels: [misspelt] } } };
-    expect(summary(findingsOf('traefik-setting', stack))).toEqual(['error entrypoint']);
+    expect(summary(problemsOf('traefik-setting', stack))).toEqual(['error entrypoint']);
   });
 });
 
@@ -85,12 +85,12 @@ describe('a static setting', () => {
     ['of Traefik 1 is left alone', { image: 'traefik:1.7', command: ['--docker.swarmmode'] }, []],
   ])('that is misspelt %s', (_, service, expected) => {
     const stack = { services: { proxy: { image: 'traefik:v3.6', ...service } } };
-    expect(summary(findingsOf('traefik-setting', stack))).toEqual(expected);
+    expect(summary(problemsOf('traefik-setting', stack))).toEqual(expected);
   });
 
   it('is reported only in Traefik’s own stack', () => {
     const beside = [{ services: { proxy: traefik('v3.6', { command: [flag] }) } }];
-    expect(findingsOf('traefik-setting', { services: { proxy: { image: 'nginx' } } }, { beside })).toEqual([]);
+    expect(problemsOf('traefik-setting', { services: { proxy: { image: 'nginx' } } }, { beside })).toEqual([]);
   });
 });
 
@@ -121,7 +121,7 @@ describe('a rule', () => {
     ['with a placeholder is a warning under 3', 'Path(`/{id}`)', [v3], ['warning']],
     ['with a counted repetition is sound', 'PathRegexp(`/a{2}`)', [v3], []],
   ])('%s', (_, rule, proxies, expected) => {
-    expect(findings('traefik-rule', { [key]: rule }, ...proxies).map(({ severity }) => severity)).toEqual(expected);
+    expect(problems('traefik-rule', { [key]: rule }, ...proxies).map(({ severity }) => severity)).toEqual(expected);
   });
 
   it.each<[string, object[], string[]]>([
@@ -130,7 +130,7 @@ describe('a rule', () => {
     ['v3', [unread], ['error']],
     ['$SYNTAX', [v3], []],
   ])('of version 2 is judged by its router’s own syntax %s', (syntax, proxies, expected) => {
-    const found = findings('traefik-rule', { [key]: old, [`${key}syntax`]: syntax }, ...proxies);
+    const found = problems('traefik-rule', { [key]: old, [`${key}syntax`]: syntax }, ...proxies);
     expect(found.map(({ severity }) => severity)).toEqual(expected);
   });
 
@@ -139,7 +139,7 @@ describe('a rule', () => {
     [{ [key]: 'Query(`a=b`)  &&  Host(`a`, `b`)' }, 'Query(`a`, `b`)'],
     [[`${key}=Host(\`$A\`, \`b\`)`], `${key}=Host(\`$A\`) || Host(\`b\`)`],
   ])('in %j is corrected to %s', (labels, rule) => {
-    expect(findings('traefik-rule', labels, v3)[0]?.fixed).toContain(rule);
+    expect(problems('traefik-rule', labels, v3)[0]?.fixed).toContain(rule);
   });
 });
 
@@ -148,7 +148,7 @@ describe('swarmMode', () => {
   const messagesOf = (tag: string, settings: object) => {
     const proxy = { image: `traefik:${tag}`, ...settings };
     const stack = { services: { proxy }, configs: { main: { file: 'traefik.yml' } } };
-    return findingsOf('traefik-setting', stack, { files }).map(({ message }) => message);
+    return problemsOf('traefik-setting', stack, { files }).map(({ message }) => message);
   };
 
   it.each([

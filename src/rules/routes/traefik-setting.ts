@@ -12,7 +12,7 @@ import {
 import { traefikSettings } from '../../formats/proxies/traefik/table';
 import { closestSpelling } from '../../formats/spelling';
 import type { Severity } from '../../problems/problem';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import type { Pair } from '../../stack/proxies/pairs';

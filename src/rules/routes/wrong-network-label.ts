@@ -1,6 +1,6 @@
 import { isNetworkLabel } from '../../formats/proxies/traefik/labels';
 import { changePartTo } from '../../stack/checks/change-to';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { isHiddenFromTraefik, traefikPairsOf, valueOffsetOf } from '../../stack/proxies/pairs';
 import type { Cause } from '../cause';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Surroundings } from '../check/testing/findings';
-import { findingsOf, isReported } from '../check/testing/findings';
+import type { Surroundings } from '../check/testing/problems';
+import { isReported, problemsOf } from '../check/testing/problems';
 
 const route = ['traefik.enable=true', 'traefik.http.routers.web.rule=Host(`a.test`)'];
 const ofService = { deploy: { labels: route } };
@@ -12,7 +12,7 @@ describe('a routed service on a network that Traefik isn’t on', () => {
       proxy: { image: 'traefik:v3.6', networks: ['edge'], ...traefik },
       web: { image: 'nginx', networks: ['edge', 'back'], ...labelled },
     };
-    const found = findingsOf('proxy-network', { services, networks: { edge: {}, back: {} } }, surroundings);
+    const found = problemsOf('proxy-network', { services, networks: { edge: {}, back: {} } }, surroundings);
     return found.map(({ severity, message }) => `${severity} ${/traefik\.\w+\.network/.exec(message)}`);
   }
 
@@ -59,7 +59,7 @@ describe('an external network whose name is almost the proxy’s', () => {
   const web = { image: 'nginx', ...ofService };
 
   it('is reported with the name that was meant', () => {
-    const found = findingsOf('misspelt-network', on('traefik_public', web), { beside, isProject: true });
+    const found = problemsOf('misspelt-network', on('traefik_public', web), { beside, isProject: true });
     expect(found).toMatchObject([{ marked: 'traefik_public', message: expect.stringContaining('"traefik-public"') }]);
   });
 

@@ -3,7 +3,7 @@
 import type { Fix } from '../../problems/fix';
 import { fromBase64 } from '../../simulation/runtime/base64';
 import type { FileContents } from '../../stack/checks/contents';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { valueAt } from '../../stack/checks/stack-view';
 import { variablesIn } from '../../stack/compose/template';

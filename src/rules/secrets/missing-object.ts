@@ -1,5 +1,5 @@
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import type { ComposeConfig, ComposeService } from '../../stack/compose/types';
 import { hasUnknownPart } from '../../stack/compose/unknown';

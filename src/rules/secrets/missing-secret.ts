@@ -1,6 +1,6 @@
 import { isAtOrBelow } from '../../formats/paths';
-import { say } from '../../stack/checks/diagnostic';
 import { findSharers, serviceTexts } from '../../stack/checks/discovery/texts';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { editFix } from '../../stack/fixes/fix';

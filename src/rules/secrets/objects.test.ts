@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findingsOf, isReported } from '../check/testing/findings';
+import { isReported, problemsOf } from '../check/testing/problems';
 
 describe('an external object that the swarm lacks', () => {
   const cluster = { configs: [], networks: [] };
@@ -18,7 +18,7 @@ describe('an external object that the swarm lacks', () => {
   it('differs from a network that only one node has', () => {
     const stack = { services: { web: { image: 'nginx', networks: ['edge'] } }, networks: { edge: { external: true } } };
     const messagesOf = (...networks: object[]) =>
-      findingsOf('missing-object', stack, { cluster: { networks } }).map(({ message }) => message);
+      problemsOf('missing-object', stack, { cluster: { networks } }).map(({ message }) => message);
 
     expect(messagesOf()).toEqual([expect.stringContaining('has no network')]);
     expect(messagesOf({ name: 'edge', scope: 'local', driver: 'bridge' })).toEqual([
@@ -30,7 +30,7 @@ describe('an external object that the swarm lacks', () => {
 
 describe('a secret with a mode', () => {
   const judge = (user: string, reference: object) =>
-    findingsOf('unreadable-secret', {
+    problemsOf('unreadable-secret', {
       services: { web: { image: 'shop', user, secrets: [{ source: 'key', ...reference }] } },
       secrets: { key: { external: true } },
     });

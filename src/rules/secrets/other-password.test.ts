@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { hiddenValue } from '../../formats/credentials';
-import { findingsOf, isReported } from '../check/testing/findings';
+import { isReported, problemsOf } from '../check/testing/problems';
 
 const postgres = (environment: object = {}, more: object = {}) => ({
   image: 'postgres:16',
@@ -49,7 +49,7 @@ describe('a client’s password', () => {
 
   it('is reported with its user, and never with its value', () => {
     const told = (environment: object) =>
-      findingsOf('other-password', stackOf(environment, postgres())).map(({ message }) => message);
+      problemsOf('other-password', stackOf(environment, postgres())).map(({ message }) => message);
 
     expect(told({ DB_HOST: 'db', DB_USER: 'postgres', DB_PASSWORD: 'wrong' })).toEqual([
       '"app" logs in to "db" as "postgres", but "db" has a different password for that user.',

@@ -1,7 +1,7 @@
-import { say } from '../../stack/checks/diagnostic';
 import { acceptedPasswords, loginFor } from '../../stack/checks/discovery/logins';
 import { serviceTexts } from '../../stack/checks/discovery/texts';
 import { serviceFacts } from '../../stack/checks/effective-service';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';

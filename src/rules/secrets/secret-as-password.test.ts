@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { severitiesOf } from '../check/testing/findings';
+import { severitiesOf } from '../check/testing/problems';
 
 const path = '/run/secrets/key';
 const having = (name: string) => ({ environment: { [name]: path } });

@@ -1,10 +1,10 @@
 import { hasTrait } from '../../simulation/daemon/images/facts';
 import { settingFiles } from '../../stack/checks/contents';
-import { say } from '../../stack/checks/diagnostic';
 import { describedImage } from '../../stack/checks/discovery/served-ports';
 import type { ServiceText } from '../../stack/checks/discovery/texts';
 import { serviceTexts } from '../../stack/checks/discovery/texts';
 import { serviceFacts } from '../../stack/checks/effective-service';
+import { say } from '../../stack/checks/file-problem';
 import type { ComposeService } from '../../stack/compose/types';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';

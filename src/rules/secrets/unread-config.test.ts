@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findingsOf } from '../check/testing/findings';
+import { problemsOf } from '../check/testing/problems';
 
 /** Returns the targets that get a warning. `texts` maps each config's target to its text, or to null if it is external. */
 function unreadIn(image: string, texts: Record<string, string | null>, more: object = {}): string[] {
@@ -12,7 +12,7 @@ function unreadIn(image: string, texts: Record<string, string | null>, more: obj
   };
   const files = Object.fromEntries(entries.map(({ source, text }) => [source, text ?? '']));
 
-  return findingsOf('unread-config', stack, { files }).map(({ message }) => / at (\S+),/.exec(message)?.[1] ?? '');
+  return problemsOf('unread-config', stack, { files }).map(({ message }) => / at (\S+),/.exec(message)?.[1] ?? '');
 }
 
 const main = '/etc/prometheus/prometheus.yml';

@@ -1,6 +1,6 @@
-import { say } from '../../stack/checks/diagnostic';
 import { describedImage } from '../../stack/checks/discovery/served-ports';
 import { serviceFacts } from '../../stack/checks/effective-service';
+import { say } from '../../stack/checks/file-problem';
 import type { ComposeService, FileReference } from '../../stack/compose/types';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { editFix } from '../../stack/fixes/fix';

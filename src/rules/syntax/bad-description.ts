@@ -1,4 +1,4 @@
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import { omitUnknown } from '../../stack/compose/unknown';
 import { descriptionFault, descriptionKey } from '../../stack/deploy/describe';
 import type { Cause } from '../cause';

@@ -1,5 +1,5 @@
 import type { Message } from '../../formats/message';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { readValue } from '../../stack/compose/unknown';
 import type { Cause } from '../cause';

@@ -1,6 +1,6 @@
 import type { Fix } from '../../problems/fix';
 import { isComposeOnlyForm } from '../../stack/checks/compose-only';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { valueAt } from '../../stack/checks/stack-view';
 import type { LoadProblem } from '../../stack/compose/load';

@@ -1,7 +1,7 @@
 import type { Fix } from '../../problems/fix';
 import type { Severity } from '../../problems/problem';
-import type { Message } from '../../stack/checks/diagnostic';
-import { say } from '../../stack/checks/diagnostic';
+import type { Message } from '../../stack/checks/file-problem';
+import { say } from '../../stack/checks/file-problem';
 import { deprecated, unsupported } from '../../stack/compose/properties';
 import type { ComposeService } from '../../stack/compose/types';
 import { aliasFixes, wordsInSettings } from '../../stack/fixes/container-names';

@@ -1,5 +1,5 @@
-import type { Message } from '../../stack/checks/diagnostic';
-import { say } from '../../stack/checks/diagnostic';
+import type { Message } from '../../stack/checks/file-problem';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { valueAt } from '../../stack/checks/stack-view';
 import type { ComposePort } from '../../stack/compose/types';

@@ -4,7 +4,7 @@ import { loadStack } from '../../stack/compose/load';
 import { editsOf } from '../../stack/fixes/testing/stacks';
 import { applyEdits } from '../../stack/fixes/text-edits';
 import { checkStacks } from '../check/check';
-import { groupDiagnostics } from '../check/grouping';
+import { groupProblems } from '../check/grouping';
 
 const check = (text: string) =>
   checkStacks([{ stack: loadStack({ files: [{ name: 's.yml', text }], folder: '/repo', env: {} }) }], {});
@@ -14,10 +14,10 @@ it.each([
   ['    imagee: nginx', /Did you mean "image"\?/, [/^Change/, /^Remove/]],
   ['    deploy: {memory: 1G}', /belongs under .* or /, [/^Move/, /^Move/]],
 ])('the unknown key in %j gets its place or its spelling', (line, words, titles) => {
-  const [finding] = check(`services:\n  web:\n    user: a\n${line}\n`).filter(({ code }) => code === 'unknown-key');
+  const [problem] = check(`services:\n  web:\n    user: a\n${line}\n`).filter(({ code }) => code === 'unknown-key');
 
-  expect(finding && english(finding.message)).toMatch(words);
-  expect(finding?.fixes.map(({ title }) => english(title))).toEqual(
+  expect(problem && english(problem.message)).toMatch(words);
+  expect(problem?.fixes.map(({ title }) => english(title))).toEqual(
     titles.map((title) => expect.stringMatching(title)),
   );
 });
@@ -35,7 +35,7 @@ it.each([
   [7, /: s1, s2, s3, s4, s5, …\.$/],
 ])('a mistake in %i services names at most five repeats', (count, ending) => {
   const lines = Array.from({ length: count }, (_, index) => `  s${index}: {image: nginx, colour: red}\n`);
-  const groups = groupDiagnostics(check(`services:\n${lines.join('')}`));
+  const groups = groupProblems(check(`services:\n${lines.join('')}`));
 
   expect(groups.map(({ message }) => english(message))).toEqual([expect.stringMatching(ending)]);
 });
@@ -53,8 +53,8 @@ it.each([
   ['configs: [key]', 'Declare "key" as external'],
   ['volumes: ["key:/data"]', 'Declare "key"'],
 ])('the fix for %s declares the object', (settings, title) => {
-  const finding = check(`services: {web: {image: nginx, ${settings}}}`).find(({ code }) => code === 'undeclared');
-  expect(finding?.fixes.map((fix) => english(fix.title))).toEqual([title]);
+  const problem = check(`services: {web: {image: nginx, ${settings}}}`).find(({ code }) => code === 'undeclared');
+  expect(problem?.fixes.map((fix) => english(fix.title))).toEqual([title]);
 });
 
 it.each([

@@ -1,4 +1,4 @@
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import { versionOf } from '../../stack/compose/load';
 import { markSafe, removalFix, replacementFix } from '../../stack/fixes/fix';
 import { versionWith } from '../../stack/schema/lookup';

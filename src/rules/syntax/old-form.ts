@@ -1,4 +1,4 @@
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import { entriesAt } from '../../stack/checks/stack-view';
 import { versionOf } from '../../stack/compose/load';
 import { editFix, markSafe } from '../../stack/fixes/fix';

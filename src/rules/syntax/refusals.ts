@@ -3,7 +3,7 @@ import { orInEditor } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import { isComposeOnlyEntry } from '../../stack/checks/compose-only';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { strayCharacters } from '../../stack/checks/stray-characters';
 import type { LoadProblem } from '../../stack/compose/load';

@@ -1,4 +1,4 @@
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import { removalFix } from '../../stack/fixes/fix';
 import { translationFixes } from '../../stack/fixes/translations';
 import type { Cause } from '../cause';

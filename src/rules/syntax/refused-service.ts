@@ -1,7 +1,7 @@
 import type { ProfileName } from '../../api';
 import { checkServiceEnums } from '../../simulation/engine/convert/service';
 import { validateServiceSpec } from '../../simulation/swarm/controlapi/validate-service';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import { StackView } from '../../stack/checks/stack-view';
 import type { ComposeService } from '../../stack/compose/types';
 import { omitUnknown } from '../../stack/compose/unknown';

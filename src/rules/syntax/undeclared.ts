@@ -1,6 +1,6 @@
 import { closestSpelling } from '../../formats/spelling';
 import type { Fix } from '../../problems/fix';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { editFix, replacementFix } from '../../stack/fixes/fix';

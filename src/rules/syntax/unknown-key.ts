@@ -1,6 +1,6 @@
 import { closestSpelling } from '../../formats/spelling';
-import type { Message } from '../../stack/checks/diagnostic';
-import { say } from '../../stack/checks/diagnostic';
+import type { Message } from '../../stack/checks/file-problem';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { correctionFix, removalFix } from '../../stack/fixes/fix';
 import { findRightPlaces, moveFix, parentName } from '../../stack/fixes/misplaced-keys';

@@ -1,6 +1,6 @@
 import { isUtf16 } from '../../formats/text';
-import type { Message } from '../../stack/checks/diagnostic';
-import { say } from '../../stack/checks/diagnostic';
+import type { Message } from '../../stack/checks/file-problem';
+import { say } from '../../stack/checks/file-problem';
 import type { LoadProblem } from '../../stack/compose/load';
 import { textFix } from '../../stack/fixes/fix';
 import { joinMergedAliases, mergeListFixes } from '../../stack/fixes/merge-list';

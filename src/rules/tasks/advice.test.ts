@@ -3,7 +3,7 @@ import type { Mount, TaskSpec } from '../../api';
 import type { Row } from '../../diagnosis/testing/findings';
 import { findingsAt, taskAt } from '../../diagnosis/testing/findings';
 import { at, restart } from '../../diagnosis/testing/timeline';
-import { findingsOf } from '../check/testing/findings';
+import { problemsOf } from '../check/testing/problems';
 
 const rejected = (Err: string): Row => ['rejected', 50, 51, { Status: { State: 'rejected', Err, Timestamp: at(51) } }];
 const crashes = (status: number) => [0, 6, 12].map((start): Row => [status, start, start + 6]);
@@ -86,5 +86,5 @@ it.each([
   [['$KIND', 'pg_isready'], []],
 ])('the health check %j gets only a fix that keeps its meaning', (test, expected) => {
   const db = { image: 'postgres:17', healthcheck: { test } };
-  expect(findingsOf('bad-health-check', { services: { db } })).toMatchObject(expected);
+  expect(problemsOf('bad-health-check', { services: { db } })).toMatchObject(expected);
 });

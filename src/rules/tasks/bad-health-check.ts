@@ -1,5 +1,5 @@
 import { changeTo } from '../../stack/checks/change-to';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { valueAt } from '../../stack/checks/stack-view';
 import { hasUnknownPart } from '../../stack/compose/unknown';

@@ -1,11 +1,11 @@
 // The advice that all causes share whose task the swarm no longer restarts.
 import type { Service, Task } from '../../api';
 import { say } from '../../formats/message';
-import { shortList } from '../../observation/finding';
 import { joinSentences, restartFix } from '../../observation/fixes';
 import { isJob, runsNow, stateSince, tasksByService } from '../../observation/observation';
 import { peersUsedBy } from '../../observation/peers';
 import type { ServiceView } from '../../observation/slots';
+import { shortList } from '../../observation/swarm-problem';
 import type { Symptom } from '../in-swarm';
 
 /**

@@ -1,12 +1,12 @@
 import type { Service } from '../../api';
 import { say } from '../../formats/message';
 import { healthCheckTimes, minute } from '../../observation/ends';
-import type { SwarmProblem } from '../../observation/finding';
-import { aboutService, shortList } from '../../observation/finding';
 import { editFix } from '../../observation/fixes';
 import type { Observation } from '../../observation/observation';
 import { runsNow, stackOf, tasksByService, timeInState } from '../../observation/observation';
 import { peersNamedIn } from '../../observation/peers';
+import type { SwarmProblem } from '../../observation/swarm-problem';
+import { aboutService, shortList } from '../../observation/swarm-problem';
 import { changePartTo } from '../../stack/checks/change-to';
 import type { Dependency } from '../../stack/checks/discovery/health';
 import { dependenciesOf } from '../../stack/checks/discovery/health';

@@ -1,9 +1,9 @@
 // Finds the tasks for which a node couldn't create or start a container.
 import type { Task } from '../../api';
-import { shortList } from '../../observation/finding';
 import type { Observation } from '../../observation/observation';
 import { nodeNameOf } from '../../observation/observation';
 import type { ServiceView } from '../../observation/slots';
+import { shortList } from '../../observation/swarm-problem';
 import type { Failures } from './failures';
 import { failuresByEnd } from './failures';
 

@@ -1,7 +1,7 @@
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
-import { aboutService } from '../../observation/finding';
 import type { RepeatedError } from '../../observation/logged-errors';
+import { aboutService } from '../../observation/swarm-problem';
 import type { Cause } from '../cause';
 import type { ReportScope, Sign } from '../in-swarm';
 import { changedJustBefore, offerRollback } from '../updates/rollback-advice';

@@ -1,7 +1,7 @@
 import { isRuleLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import { changePartTo } from '../../stack/checks/change-to';
-import { say } from '../../stack/checks/diagnostic';
 import { serviceFacts } from '../../stack/checks/effective-service';
+import { say } from '../../stack/checks/file-problem';
 import type { ComposeService } from '../../stack/compose/types';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';

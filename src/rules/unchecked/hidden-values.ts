@@ -1,5 +1,5 @@
 import { say } from '../../formats/message';
-import { verbatim } from '../../observation/finding';
+import { verbatim } from '../../observation/swarm-problem';
 import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
 import type { ChangeFacts } from '../on-copy';

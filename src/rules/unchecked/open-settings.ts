@@ -1,7 +1,7 @@
 // Finds the settings that depend on a node or a program, unless a running task proves that they work.
 import type { Node } from '../../api';
 import { withoutCredentials } from '../../formats/credentials';
-import { hostnameOf, shortList } from '../../observation/finding';
+import { hostnameOf, shortList } from '../../observation/swarm-problem';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import type { TrialService } from '../../stack/change/changed-service';

@@ -1,7 +1,7 @@
 import { say } from '../../formats/message';
-import { shortList, theSwarm } from '../../observation/finding';
 import type { Observation } from '../../observation/observation';
 import { probeLabel, probeLifetime } from '../../observation/probed';
+import { shortList, theSwarm } from '../../observation/swarm-problem';
 import type { Cause } from '../cause';
 import type { Sign } from '../in-swarm';
 

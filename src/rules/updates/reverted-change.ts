@@ -1,8 +1,8 @@
 import type { Service } from '../../api/service';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { shortList } from '../../observation/finding';
 import { isRolledBack, stackOf } from '../../observation/observation';
+import { shortList } from '../../observation/swarm-problem';
 import type { Problem } from '../../problems/problem';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import { describeFields } from '../../stack/change/field-text';

@@ -1,9 +1,9 @@
 import { say } from '../../formats/message';
-import { verbatim } from '../../observation/finding';
 import { hasFailed } from '../../observation/history';
 import { isRolledBack } from '../../observation/observation';
 import type { ServiceView } from '../../observation/slots';
 import { hasSpec } from '../../observation/slots';
+import { verbatim } from '../../observation/swarm-problem';
 import type { Cause } from '../cause';
 import type { Symptom } from '../in-swarm';
 import { whyEnded } from '../tasks/end-evidence';

@@ -2,7 +2,7 @@ import type { Severity } from '../../problems/problem';
 import { changeTo } from '../../stack/checks/change-to';
 import { capacityFor, demandOf, isPinned } from '../../stack/checks/cluster/capacity';
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import type { ComposeService } from '../../stack/compose/types';
 import type { Cause } from '../cause';

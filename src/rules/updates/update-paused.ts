@@ -1,12 +1,12 @@
 import type { Task } from '../../api';
 import { say } from '../../formats/message';
-import type { ServiceProblem } from '../../observation/finding';
-import { verbatim } from '../../observation/finding';
 import { changeFix, resendFix, stopFirst } from '../../observation/fixes';
 import { hadContainer } from '../../observation/history/tasks';
 import { runsNow, sharesDataInUpdates } from '../../observation/observation';
 import type { ServiceView, Slot } from '../../observation/slots';
 import { hasSpec, isLive } from '../../observation/slots';
+import type { ServiceProblem } from '../../observation/swarm-problem';
+import { verbatim } from '../../observation/swarm-problem';
 import type { Cause } from '../cause';
 import type { Symptom } from '../in-swarm';
 import { limitEvidence, whyEnded } from '../tasks/end-evidence';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findingsOf, severitiesOf } from '../check/testing/findings';
+import { problemsOf, severitiesOf } from '../check/testing/problems';
 
 describe('a start-first update', () => {
   const ports = [{ target: 80, published: 80, mode: 'host' }];
@@ -35,5 +35,5 @@ it.each([
   [{ replicas: 0 }, []],
 ])('an update of all tasks at once is judged for %j', (deploy, expected) => {
   const web = { image: 'nginx', deploy: { ...deploy, update_config: { parallelism: 0 } } };
-  expect(findingsOf('update-stops-all', { services: { web } }).map(({ message }) => message)).toEqual(expected);
+  expect(problemsOf('update-stops-all', { services: { web } }).map(({ message }) => message)).toEqual(expected);
 });

@@ -1,4 +1,4 @@
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import { replacementFix } from '../../stack/fixes/fix';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';

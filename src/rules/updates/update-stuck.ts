@@ -1,9 +1,9 @@
 import { say } from '../../formats/message';
-import type { ServiceProblem } from '../../observation/finding';
-import { verbatim } from '../../observation/finding';
 import { changeFix, forced, stopFirst } from '../../observation/fixes';
 import { isRunning, isUpdating, sharesDataInUpdates, stackOf } from '../../observation/observation';
 import type { ServiceView, Slot } from '../../observation/slots';
+import type { ServiceProblem } from '../../observation/swarm-problem';
+import { verbatim } from '../../observation/swarm-problem';
 import type { Cause } from '../cause';
 import type { Symptom } from '../in-swarm';
 import { rollBack } from './rollback-advice';

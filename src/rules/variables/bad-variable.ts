@@ -2,7 +2,7 @@
 
 import { hiddenValue } from '../../formats/credentials';
 import type { Fix } from '../../problems/fix';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { describeBadTemplate } from '../../stack/compose/interpolate';
 import type { LoadProblem } from '../../stack/compose/load';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { findingsOf } from '../check/testing/findings';
+import { problemsOf } from '../check/testing/problems';
 
 const findWith = (service: object, environment: object = { LEVEL: 'debug' }) =>
-  findingsOf('container-variable', { services: { app: { image: 'acme/app:1', environment, ...service } } });
+  problemsOf('container-variable', { services: { app: { image: 'acme/app:1', environment, ...service } } });
 
 it.each([
   { command: 'sh -c "run $LEVEL"' },

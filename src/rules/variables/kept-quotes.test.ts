@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { findingsOf } from '../check/testing/findings';
+import { problemsOf } from '../check/testing/problems';
 
 it('the fix removes quotes only if YAML reads the rest as the same text', () => {
   const judge = (item: string) =>
-    findingsOf('kept-quotes', { services: { web: { image: 'shop', environment: [item] } } });
+    problemsOf('kept-quotes', { services: { web: { image: 'shop', environment: [item] } } });
 
   expect(judge('MODE="fast"')).toMatchObject([{ fixed: expect.stringContaining('- MODE=fast') }]);
   expect(judge('MODE="fast:"')).toMatchObject([{ fixed: undefined }]);
@@ -14,7 +14,7 @@ it.each([
   ['ABCD', ': A, B, C, …. '],
 ])('the message names at most three of the variables %s of an env file', (names, list) => {
   const files = { 'web.env': [...names].map((name) => `${name}="x"\n`).join('') };
-  const found = findingsOf('kept-quotes', { services: { web: { image: 'shop', env_file: 'web.env' } } }, { files });
+  const found = problemsOf('kept-quotes', { services: { web: { image: 'shop', env_file: 'web.env' } } }, { files });
 
   expect(found).toMatchObject([{ message: expect.stringContaining(list) }]);
 });

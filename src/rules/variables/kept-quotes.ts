@@ -1,5 +1,5 @@
-import { say } from '../../stack/checks/diagnostic';
 import type { StackNames } from '../../stack/checks/discovery/names';
+import { say } from '../../stack/checks/file-problem';
 import { replacementFix } from '../../stack/fixes/fix';
 import type { Path } from '../../stack/yaml/values';
 import { isList } from '../../stack/yaml/values';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { loadStack } from '../../stack/compose/load';
 import { checkStacks } from '../check/check';
-import { findingsOf } from '../check/testing/findings';
+import { problemsOf } from '../check/testing/problems';
 
 const stack = (environment: object) => ({ services: { web: { image: 'shop', environment } } });
 
@@ -15,7 +15,7 @@ it.each([
   ['LOG_LEVEL INFO', 'LOG_LEVEL=INFO'],
   ['DB_USER_$OWNER', 'DB_USER=$OWNER'],
 ])('%s is meant as %s, and the message hides the value', (item, meant) => {
-  const [found, ...others] = findingsOf('lost-equals', stack([item]));
+  const [found, ...others] = problemsOf('lost-equals', stack([item]));
 
   expect(others).toEqual([]);
   expect(parse(found?.fixed ?? '')).toEqual(stack([meant]));
@@ -28,7 +28,7 @@ it.each([
   [['APP_mode=fast', 'APP_empty=', '$MORE']],
   [{ APP_mode: null }],
 ])('%j is left alone', (environment) => {
-  expect(findingsOf('lost-equals', stack(environment))).toEqual([]);
+  expect(problemsOf('lost-equals', stack(environment))).toEqual([]);
 });
 
 it.each([

@@ -1,4 +1,4 @@
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import { variablesIn } from '../../stack/compose/template';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';

@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { loadStack } from '../../stack/compose/load';
 import { checkStacks } from '../check/check';
-import { findingsOf } from '../check/testing/findings';
+import { problemsOf } from '../check/testing/problems';
 
 const key = 'traefik.http.routers.admin.middlewares';
 const labelled = (...labels: string[]) => ({ services: { web: { image: 'shop', deploy: { labels } } } });
 
 it('the fix keeps the middlewares of both labels in their order, with their variables', () => {
-  const [found, ...others] = findingsOf('repeated-key', labelled(`${key}=$LOGIN,log`, 'a=b', `${key}=log, zip`));
+  const [found, ...others] = problemsOf('repeated-key', labelled(`${key}=$LOGIN,log`, 'a=b', `${key}=log, zip`));
 
   expect(others).toEqual([]);
   expect(parse(found?.fixed ?? '')).toEqual(labelled('a=b', `${key}=$LOGIN,log,zip`));
@@ -27,7 +27,7 @@ it.each([
 
 it('each lost variable is reported without its value, and the fix keeps what Docker keeps', () => {
   const stack = (...environment: string[]) => ({ services: { web: { image: 'shop', environment } } });
-  const found = findingsOf('repeated-key', stack('KEY=first', 'KEY=second', 'KEY=third'));
+  const found = problemsOf('repeated-key', stack('KEY=first', 'KEY=second', 'KEY=third'));
 
   expect(found.map(({ fixed }) => parse(fixed ?? ''))).toEqual([
     stack('KEY=second', 'KEY=third'),

@@ -1,7 +1,7 @@
 import { groupBy } from '../../formats/collections';
 import { parseTraefikKey } from '../../formats/proxies/traefik/labels';
 import type { Fix } from '../../problems/fix';
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { valueAt } from '../../stack/checks/stack-view';
 import { correctionFix, removalFix } from '../../stack/fixes/fix';

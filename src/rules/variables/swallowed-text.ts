@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: stack files have variables of their own
 
-import { say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/file-problem';
 import { variablesIn } from '../../stack/compose/template';
 import { markSafe, textFix } from '../../stack/fixes/fix';
 import type { Cause } from '../cause';

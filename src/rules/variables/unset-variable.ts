@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: stack files have variables of their own
 
-import type { FileProblem, Message } from '../../stack/checks/diagnostic';
-import { say } from '../../stack/checks/diagnostic';
+import type { FileProblem, Message } from '../../stack/checks/file-problem';
+import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { valueAt } from '../../stack/checks/stack-view';
 import type { Path } from '../../stack/yaml/values';

@@ -2,8 +2,8 @@
 
 import { isSetByScript } from '../../formats/script-variables';
 import { memoizeByObject } from '../../simulation/runtime/once';
-import type { TextRange } from '../../stack/checks/diagnostic';
 import { serviceFacts } from '../../stack/checks/effective-service';
+import type { TextRange } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { valueAt } from '../../stack/checks/stack-view';
 import type { Template } from '../../stack/compose/interpolate';

@@ -1,7 +1,7 @@
 import type { Fix } from '../../problems/fix';
 import { replacementFix, textFix } from '../fixes/fix';
 import type { Path } from '../yaml/values';
-import { say } from './diagnostic';
+import { say } from './file-problem';
 import type { StackView } from './stack-view';
 import { isEnvFileEntry } from './stack-view';
 

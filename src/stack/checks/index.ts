@@ -3,5 +3,5 @@ export { baseFileOf } from './base-file';
 export type { ClusterView } from './cluster/cluster-view';
 export { readCluster } from './cluster/read-cluster';
 export { readContents } from './contents';
-export type { FileProblem, Message } from './diagnostic';
-export { english, formatMessage } from './diagnostic';
+export type { FileProblem, Message } from './file-problem';
+export { english, formatMessage } from './file-problem';

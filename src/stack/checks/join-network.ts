@@ -8,11 +8,11 @@ import { editFix, markSafe } from '../fixes/fix';
 import { findNetworkSlip, isDeclaredNetwork } from '../fixes/misspelt-networks';
 import type { Join, Topology } from '../fixes/networks';
 import { findJoinSource, indexPartners, joinNetwork, rankJoins } from '../fixes/networks';
-import { say } from './diagnostic';
 import type { StackNames } from './discovery/names';
 import { bareName } from './discovery/names';
 import { referencesIn } from './discovery/references';
 import { serviceTexts } from './discovery/texts';
+import { say } from './file-problem';
 import type { StackView } from './stack-view';
 import { followsSwarm } from './watchers';
 

@@ -4,9 +4,9 @@ import { scopedName } from '../convert/namespace';
 import { networkName, networksOf } from '../convert/objects';
 import type { Path, YamlMap, YamlValue } from '../yaml/values';
 import { isMap } from '../yaml/values';
-import type { TextRange } from './diagnostic';
 import type { ServiceSources } from './effective-service';
 import { completeServices } from './effective-service';
+import type { TextRange } from './file-problem';
 
 /** A stack being checked: its merged configuration, and the source position of each value. */
 export class StackView {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { readTraefikLabels } from '../../formats/proxies/traefik/labels';
-import { say } from '../checks/diagnostic';
+import { say } from '../checks/file-problem';
 import { StackView } from '../checks/stack-view';
 import { readAsTemplate } from '../compose/placeholders';
 import { standInFor } from '../compose/unknown';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isCollection, parse, parseDocument, visit } from 'yaml';
-import { english, say } from '../checks/diagnostic';
+import { english, say } from '../checks/file-problem';
 import { wantedSpec } from '../convert/wanted-spec';
 import { SourceDocument } from '../yaml/source';
 import { fileFix } from './fix';

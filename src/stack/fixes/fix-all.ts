@@ -2,7 +2,7 @@
 import { groupBy, partitionPoint } from '../../formats/collections';
 import type { FileStep, Fix } from '../../problems/fix';
 import { findFileStep } from '../../problems/fix';
-import type { FileProblem } from '../checks/diagnostic';
+import type { FileProblem } from '../checks/file-problem';
 import { SourceDocument } from '../yaml/source';
 import { applyEdits } from './text-edits';
 import type { Slot } from './yaml/outline';
@@ -15,7 +15,7 @@ export interface Checked {
 }
 
 export interface ChosenFix extends Pick<FileStep, 'file' | 'edits'> {
-  readonly finding: FileProblem;
+  readonly problem: FileProblem;
   readonly fix: Fix;
 }
 
@@ -30,15 +30,15 @@ export const isSafeFix = ({ fix }: ChosenFix): boolean => fix.isSafe === true;
 
 /** Returns the one fix of each finding that has one. */
 export function chooseFixes({ found, editable }: Checked): ChosenFix[] {
-  return found.flatMap((finding) => {
-    const [fix] = finding.fixes;
+  return found.flatMap((problem) => {
+    const [fix] = problem.fixes;
     const step = fix && !fix.isSecondChoice && findFileStep(fix);
-    return step && editable.has(step.file) ? { finding, fix, file: step.file, edits: step.edits } : [];
+    return step && editable.has(step.file) ? { problem, fix, file: step.file, edits: step.edits } : [];
   });
 }
 
-const identify = ({ finding, fix, file }: ChosenFix): string =>
-  JSON.stringify([file, finding.code, finding.entry, finding.message, fix.title]);
+const identify = ({ problem, fix, file }: ChosenFix): string =>
+  JSON.stringify([file, problem.code, problem.entry, problem.message, fix.title]);
 
 /** `check` reads the given texts in place of their files. */
 export async function fixAll(

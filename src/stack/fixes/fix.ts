@@ -1,8 +1,8 @@
 // Builds the fixes of rules and repairs with the editor of YAML.
 
 import type { Fix, TextEdit } from '../../problems/fix';
-import type { Message } from '../checks/diagnostic';
-import { say } from '../checks/diagnostic';
+import type { Message } from '../checks/file-problem';
+import { say } from '../checks/file-problem';
 import type { StackView } from '../checks/stack-view';
 import { valueAt } from '../checks/stack-view';
 import type { StackSource } from '../compose/load';
@@ -34,9 +34,9 @@ export function correctionFix(
   path: Path,
   title: Message,
   edit: PathEdit,
-  mistake = JSON.stringify(title),
+  problemKey = JSON.stringify(title),
 ): Fix {
-  return fileFix(title, name, editOnePath(document, path, mistake, edit));
+  return fileFix(title, name, editOnePath(document, path, problemKey, edit));
 }
 
 /** The fix has no steps if it would remove a service. */

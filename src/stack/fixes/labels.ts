@@ -2,7 +2,7 @@
 import type { TraefikKey, TraefikLabel } from '../../formats/proxies/traefik/labels';
 import { isTraefikKey } from '../../formats/proxies/traefik/labels';
 import type { Fix } from '../../problems/fix';
-import { say } from '../checks/diagnostic';
+import { say } from '../checks/file-problem';
 import type { StackView } from '../checks/stack-view';
 import { hasUnknownPart } from '../compose/unknown';
 import { readPairs } from '../proxies/pairs';

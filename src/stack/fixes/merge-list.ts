@@ -1,6 +1,6 @@
 // Turns the several `<<` entries of a mapping into one entry with a list.
 import type { Fix, TextEdit } from '../../problems/fix';
-import { say } from '../checks/diagnostic';
+import { say } from '../checks/file-problem';
 import type { StackSource } from '../compose/load';
 import type { Entry, Node } from '../yaml/nodes';
 import { fileFix } from './fix';

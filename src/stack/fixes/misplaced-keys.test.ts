@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { english } from '../checks/diagnostic';
+import { english } from '../checks/file-problem';
 import { applyFirstFix, checkTexts } from './testing/stacks';
 
 const stack = (...lines: string[]) => `services:\n  api:\n    image: acme/api:1\n    ${lines.join('\n    ')}\n`;

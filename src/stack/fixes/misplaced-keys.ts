@@ -2,7 +2,7 @@
 
 import { closestSpelling } from '../../formats/spelling';
 import type { Fix } from '../../problems/fix';
-import { say } from '../checks/diagnostic';
+import { say } from '../checks/file-problem';
 import type { StackView } from '../checks/stack-view';
 import { NEWEST } from '../schema/compose-schema';
 import { knownEntries } from '../schema/lookup';

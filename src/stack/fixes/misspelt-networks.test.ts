@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { english } from '../checks/diagnostic';
+import { english } from '../checks/file-problem';
 import { applyFirstFix, checkTexts } from './testing/stacks';
 
 const stack = (declared: string, api: string, db: string) => `networks: {${declared}}

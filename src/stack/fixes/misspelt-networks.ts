@@ -2,8 +2,8 @@
 
 import { closestSpelling } from '../../formats/spelling';
 import type { Fix } from '../../problems/fix';
-import type { Message } from '../checks/diagnostic';
-import { say } from '../checks/diagnostic';
+import type { Message } from '../checks/file-problem';
+import { say } from '../checks/file-problem';
 import type { StackView } from '../checks/stack-view';
 import { nearName } from '../project/proxy-networks';
 import { correctionFix, editFix, replacementFix } from './fix';

@@ -2,7 +2,7 @@
 
 import { parseSize } from '../../formats/size';
 import type { Fix } from '../../problems/fix';
-import { say } from '../checks/diagnostic';
+import { say } from '../checks/file-problem';
 import type { StackView } from '../checks/stack-view';
 import { valueAt } from '../checks/stack-view';
 import { versionOf } from '../compose/load';

@@ -1,7 +1,7 @@
 import type { Node } from '../../api';
 import type { ClusterView } from '../checks';
-import type { Message, TextRange } from '../checks/diagnostic';
-import { say } from '../checks/diagnostic';
+import type { Message, TextRange } from '../checks/file-problem';
+import { say } from '../checks/file-problem';
 import type { ComposeFileObject } from '../compose/types';
 import { stackLabel } from '../convert/namespace';
 import type { Cursor } from './cursor';

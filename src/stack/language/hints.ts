@@ -1,7 +1,7 @@
 import { groupBy } from '../../formats/collections';
 import { isNearlyFull } from '../../observation/subnets';
-import type { Message } from '../checks/diagnostic';
-import { say } from '../checks/diagnostic';
+import type { Message } from '../checks/file-problem';
+import { say } from '../checks/file-problem';
 import type { StackView } from '../checks/stack-view';
 import type { ComposeService } from '../compose/types';
 import type { Path } from '../yaml/values';

@@ -1,6 +1,6 @@
 import { dataPlaceOf } from '../../observation/data/mounts';
-import type { Message, TextRange } from '../checks/diagnostic';
-import { say } from '../checks/diagnostic';
+import type { Message, TextRange } from '../checks/file-problem';
+import { say } from '../checks/file-problem';
 import { scopedName } from '../convert/namespace';
 import { cursorAt } from './cursor';
 import type { AddressUse, LiveCluster } from './facts';

@@ -1,6 +1,6 @@
 import { describedNames, isDemo } from '../../simulation/daemon/images/catalogue';
-import type { Message } from '../checks/diagnostic';
-import { say } from '../checks/diagnostic';
+import type { Message } from '../checks/file-problem';
+import { say } from '../checks/file-problem';
 import type { StackView } from '../checks/stack-view';
 import { valueAt } from '../checks/stack-view';
 import type { Proposal } from './completion';

@@ -1,5 +1,5 @@
-import type { Message } from '../checks/diagnostic';
-import { say } from '../checks/diagnostic';
+import type { Message } from '../checks/file-problem';
+import { say } from '../checks/file-problem';
 
 /** The service key that describes the service's image for the simulation. */
 export const imageKey = 'x-swarmscope';

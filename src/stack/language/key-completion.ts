@@ -1,4 +1,4 @@
-import type { Message } from '../checks/diagnostic';
+import type { Message } from '../checks/file-problem';
 import { NEWEST } from '../schema/compose-schema';
 import { entriesUnder, holdsOnly } from '../schema/lookup';
 import type { Proposal } from './completion';

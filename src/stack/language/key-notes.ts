@@ -1,5 +1,5 @@
-import type { Message } from '../checks/diagnostic';
-import { say } from '../checks/diagnostic';
+import type { Message } from '../checks/file-problem';
+import { say } from '../checks/file-problem';
 
 /** Explanations of service settings whose effect isn't obvious from their name, by path below the service. */
 const notes: Readonly<Record<string, Message>> = {

@@ -1,5 +1,5 @@
-import type { Message } from '../checks/diagnostic';
-import { say } from '../checks/diagnostic';
+import type { Message } from '../checks/file-problem';
+import { say } from '../checks/file-problem';
 import { keyNote } from './key-notes';
 
 /** Short summaries for the stack file keys that need no longer explanation. `*` matches any name. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readDescription } from '../../simulation/daemon/images/description';
 import { readCluster } from '../checks';
-import { english } from '../checks/diagnostic';
+import { english } from '../checks/file-problem';
 import { StackView } from '../checks/stack-view';
 import { loadStack } from '../compose/load';
 import type { LiveCluster } from './facts';

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: stack files use this syntax for variables
 import { describe, expect, it } from 'vitest';
-import { english } from '../checks/diagnostic';
+import { english } from '../checks/file-problem';
 import { StackView } from '../checks/stack-view';
 import { loadStack } from '../compose/load';
 import { complete, completeImage, expectsHost, hints, hover, StackSymbols } from './index';

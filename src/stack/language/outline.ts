@@ -1,4 +1,4 @@
-import type { TextRange } from '../checks/diagnostic';
+import type { TextRange } from '../checks/file-problem';
 import type { StackView } from '../checks/stack-view';
 import { entriesAt } from '../checks/stack-view';
 import type { Path } from '../yaml/values';

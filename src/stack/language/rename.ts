@@ -1,6 +1,6 @@
 import type { TextEdit } from '../../problems/fix';
-import type { Message } from '../checks/diagnostic';
-import { say } from '../checks/diagnostic';
+import type { Message } from '../checks/file-problem';
+import { say } from '../checks/file-problem';
 import type { Occurrence, StackSymbols } from './symbols';
 
 /** An edit of a rename. If `isSure` is false, the user must confirm it. */

@@ -4,7 +4,7 @@
 import { traefikSettings } from '../../formats/proxies/traefik/table';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import type { FileContents } from '../checks/contents';
-import { say } from '../checks/diagnostic';
+import { say } from '../checks/file-problem';
 import type { StackView } from '../checks/stack-view';
 import { valueAt } from '../checks/stack-view';
 import { hasUnknownPart } from '../compose/unknown';

@@ -1,5 +1,5 @@
 // Defines the parts of a snippet, and the placeholders that depend on the file.
-import type { Message } from '../checks/diagnostic';
+import type { Message } from '../checks/file-problem';
 
 export type Section = 'services' | 'networks' | 'volumes' | 'secrets' | 'configs';
 

@@ -1,5 +1,5 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: snippets use this syntax for placeholders
-import { say } from '../checks/diagnostic';
+import { say } from '../checks/file-problem';
 import type { FileNames, StackSnippet } from './snippet-fields';
 import { choiceField, externalObject, unusedNameField } from './snippet-fields';
 

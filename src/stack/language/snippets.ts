@@ -1,6 +1,6 @@
 import { load } from 'js-yaml';
 import type { FileContents } from '../checks/contents';
-import type { Message, TextRange } from '../checks/diagnostic';
+import type { Message, TextRange } from '../checks/file-problem';
 import { StackView } from '../checks/stack-view';
 import { loadStack } from '../compose/load';
 import { cursorAt } from './cursor';

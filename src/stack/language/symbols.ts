@@ -1,8 +1,8 @@
-import type { TextRange } from '../checks/diagnostic';
 import { StackNames } from '../checks/discovery/names';
 import type { Reference } from '../checks/discovery/references';
 import { referencesIn } from '../checks/discovery/references';
 import { serviceTexts } from '../checks/discovery/texts';
+import type { TextRange } from '../checks/file-problem';
 import type { StackView } from '../checks/stack-view';
 import { entriesAt } from '../checks/stack-view';
 import type { Path, YamlValue } from '../yaml/values';

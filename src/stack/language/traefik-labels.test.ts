@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { english } from '../checks/diagnostic';
+import { english } from '../checks/file-problem';
 import { StackView } from '../checks/stack-view';
 import { loadStack } from '../compose/load';
 import { memoryDisk } from '../project/testing/memory-disk';

@@ -4,8 +4,8 @@ import { traefikLabelPrefix as prefix } from '../../formats/proxies/traefik/labe
 import { matcherNames } from '../../formats/proxies/traefik/rules';
 import type { TraefikSetting } from '../../formats/proxies/traefik/table';
 import { partsOfKey, traefikSettings } from '../../formats/proxies/traefik/table';
-import type { Message, TextRange } from '../checks/diagnostic';
-import { say } from '../checks/diagnostic';
+import type { Message, TextRange } from '../checks/file-problem';
+import { say } from '../checks/file-problem';
 import type { StackView } from '../checks/stack-view';
 import { valuesOfKind } from '../proxies/traefik-messages';
 import type { TraefikName, TraefikProject } from '../proxies/traefik-names';

@@ -3,8 +3,8 @@ import type { SettingFault } from '../../formats/proxies/traefik/faults';
 import { otherReleases } from '../../formats/proxies/traefik/faults';
 import type { RuleFault } from '../../formats/proxies/traefik/rules';
 import type { SettingKind } from '../../formats/proxies/traefik/table';
-import type { Message } from '../checks/diagnostic';
-import { say } from '../checks/diagnostic';
+import type { Message } from '../checks/file-problem';
+import { say } from '../checks/file-problem';
 
 export const valuesOfKind: Partial<Record<SettingKind, Message>> = {
   boolean: say('true or false'),

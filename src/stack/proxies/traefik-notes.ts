@@ -1,5 +1,5 @@
-import type { Message } from '../checks/diagnostic';
-import { say } from '../checks/diagnostic';
+import type { Message } from '../checks/file-problem';
+import { say } from '../checks/file-problem';
 
 /** What Traefik's labels mean, by the end of their keys in lower case. A `*` stands for the user's name. */
 const notes: Readonly<Record<string, Message>> = {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { findingsOf } from '../../rules/check/testing/findings';
-import { english } from '../checks/diagnostic';
+import { problemsOf } from '../../rules/check/testing/problems';
+import { english } from '../checks/file-problem';
 import { StackView } from '../checks/stack-view';
 import { loadStack } from '../compose/load';
 import { memoryDisk } from '../project/testing/memory-disk';
@@ -115,7 +115,7 @@ describe('the names that a project defines', () => {
 describe('a label’s fault', () => {
   function findings(code: string, labels: object) {
     const proxy = { image: 'traefik:v3.6', command: ['--providers.swarm'], deploy: { labels } };
-    return findingsOf(code, { services: { proxy } });
+    return problemsOf(code, { services: { proxy } });
   }
 
   it.each([
@@ -130,7 +130,7 @@ describe('a label’s fault', () => {
 
   it('names the version that removed a setting', () => {
     const proxy = { image: 'traefik:v3.6', command: ['--providers.marathon'] };
-    expect(findingsOf('traefik-setting', { services: { proxy } })[0]?.message).toContain('Version 3.0.0 removed it');
+    expect(problemsOf('traefik-setting', { services: { proxy } })[0]?.message).toContain('Version 3.0.0 removed it');
   });
 
   it.each([

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { checkStacks } from '../../rules/check/check';
-import { english } from '../checks/diagnostic';
+import { english } from '../checks/file-problem';
 import { loadStack } from '../compose/load';
 import { editsOf } from '../fixes/testing/stacks';
 

@@ -5,7 +5,7 @@ import type { OpenRequest } from '../../stack/project/open';
 import { openProject } from '../../stack/project/open';
 import { memoryDisk } from '../../stack/project/testing/memory-disk';
 import { readCluster } from '../../stack/snapshot/read-swarm';
-import { planOf, presentMistakes } from '../judge/present';
+import { planOf, presentFileProblems } from '../judge/present';
 import { planData } from '../report/plan-json';
 import { analyse } from './analyse';
 import type { Analysis, AnalysisRequest } from './analysis';
@@ -159,7 +159,7 @@ it('an internal error costs only the result of its own stack', async () => {
   };
   const { stacks, unread } = await analysed(texts, { cluster: { secrets: [broken as never] }, trial: undefined });
 
-  expect(stacks.flatMap(({ judgements }) => presentMistakes(judgements).map(({ code }) => code))).toContain(
+  expect(stacks.flatMap(({ judgements }) => presentFileProblems(judgements).map(({ code }) => code))).toContain(
     'no-shared-network',
   );
   expect(unread).toMatchObject([{ stack: 'vault', error: expect.stringMatching(/internal error.*out of order/) }]);
@@ -285,7 +285,7 @@ describe('the rules alone', () => {
     const guess = file('a: {image: x, container_name: a, deploy: {}, secrets: [s]}', joins('edge'));
     const { stacks } = await check({ 'a/compose.yml': guess, 'b/stack.yml': file('b: {image: x, secrets: [s]}') });
     const severities = stacks.map(
-      ({ judgements }) => presentMistakes(judgements).find(({ code }) => code === 'undeclared')?.severity,
+      ({ judgements }) => presentFileProblems(judgements).find(({ code }) => code === 'undeclared')?.severity,
     );
 
     expect(severities.sort()).toEqual(['error', 'warning']);
@@ -317,9 +317,9 @@ describe('a missing config', () => {
 
   it('is only a note for the rules if Git ignores it in a searched folder', async () => {
     const severityOf = async (more: Files, asked?: OpenRequest) =>
-      presentMistakes((await analysed({ ...texts, ...more }, { trial: undefined }, asked)).stacks[0]!.judgements).find(
-        ({ code }) => code === 'missing-file',
-      )?.severity;
+      presentFileProblems(
+        (await analysed({ ...texts, ...more }, { trial: undefined }, asked)).stacks[0]!.judgements,
+      ).find(({ code }) => code === 'missing-file')?.severity;
     const ignored = { '.gitignore': 'c.txt' };
 
     expect(await severityOf(ignored)).toBe('note');

@@ -5,7 +5,7 @@ import type { Message } from '../../formats/message';
 import { english } from '../../formats/message';
 import type { Problem } from '../../problems/problem';
 import { firstService } from '../../problems/problem';
-import { isFileProblem } from '../../stack/checks/diagnostic';
+import { isFileProblem } from '../../stack/checks/file-problem';
 import type { Assumption } from '../complete/fitting/assumption';
 import { distinctAssumptions } from '../complete/fitting/assumption';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
@@ -25,7 +25,7 @@ import type { Silencer } from './silence';
 
 export interface DeclaredConnection extends TriedConnection {
   readonly declaration?: Declaration | undefined;
-  /** True if a finding of the rules reports this failure, and so underlines it already. */
+  /** True if a problem of the rules reports this failure, and so underlines it already. */
   readonly isExplained?: boolean | undefined;
 }
 
@@ -66,7 +66,7 @@ export async function listConnections(
   for (const { before: _, ...connection } of new Map(tried.map((one) => [connectionKey(one), one])).values()) {
     const owner = owners.get(connection.service);
     const checked = analysed.find(({ stack }) => stack === owner?.stack);
-    const ofRule = checked && placeAndFixOfFinding(connection, checked);
+    const ofRule = checked && placeAndFixOfFileProblem(connection, checked);
     const declaration = ofRule?.declaration ?? (owner && (await declarationOf(connection, owner)));
     connections.push({ ...connection, ...ofRule, declaration });
   }
@@ -93,18 +93,18 @@ export async function listConnections(
 }
 
 /** Returns the place at which a rule reports the same failure, so that all commands point to one line. */
-function placeAndFixOfFinding(connection: TriedConnection, { judgements, written }: AnalysedStack) {
+function placeAndFixOfFileProblem(connection: TriedConnection, { judgements, written }: AnalysedStack) {
   if (connection.result !== 'fails') return undefined;
 
   const heard = judgements.filter(({ outcome }) => outcome !== 'silenced').map(({ problem }) => problem);
-  const [finding, another] = heard
+  const [fileProblem, another] = heard
     .filter(isFileProblem)
     .filter((one) => firstService(one) === connection.service && explainsConnection(one, connection));
-  const source = written.sources.find(({ name }) => name === finding?.file);
-  if (!finding || another || !source) return finding && { isExplained: true };
+  const source = written.sources.find(({ name }) => name === fileProblem?.file);
+  if (!fileProblem || another || !source) return fileProblem && { isExplained: true };
 
-  const declaration = declarationAt(source, finding.range);
-  return { isExplained: true, declaration, fix: describeFix(finding) ?? connection.fix };
+  const declaration = declarationAt(source, fileProblem.range);
+  return { isExplained: true, declaration, fix: describeFix(fileProblem) ?? connection.fix };
 }
 
 export const joinConnections = (parts: readonly StackConnections[]): StackConnections => ({

@@ -10,7 +10,7 @@ import { checkStacks } from '../../rules/check/check';
 import { levelOf } from '../../rules/codes';
 import { specInFiles, withFileValues } from '../../stack/change/file-values';
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
-import { isFileProblem } from '../../stack/checks/diagnostic';
+import { isFileProblem } from '../../stack/checks/file-problem';
 import type { LoadedStack } from '../../stack/compose/load';
 import { loadStack } from '../../stack/compose/load';
 import { exportStack, stackText } from '../../stack/export/export-stack';
@@ -29,16 +29,16 @@ type StackFiles = Pick<PlanOptions, 'loaded' | 'stack'>;
 
 /** Pairs a stack's problems with those of its running services. Returns undefined if none of them runs. */
 export function compareWithSwarm(after: Side, files: StackFiles, cluster: ClusterView): EarlierSide | undefined {
-  const running = after.problems.some(isMistake) ? readRunningSide(files, cluster) : undefined;
+  const running = after.problems.some(isFileErrorOrWarning) ? readRunningSide(files, cluster) : undefined;
   if (!running) return undefined;
 
   // The swarm may have had a mistake all along, if the specs of the present files don't show it either.
   const matched = compareSides(running, after);
-  const deployed = matched.added.some(isMistake) && readRunningSide(files, withWantedSpecs(cluster, files));
+  const deployed = matched.added.some(isFileErrorOrWarning) && readRunningSide(files, withWantedSpecs(cluster, files));
   return { kind: 'swarm', ...matched, unseen: deployed ? compareSides(deployed, after).added : [] };
 }
 
-const isMistake = ({ kind, severity }: Problem): boolean => kind === 'file' && severity !== 'note';
+const isFileErrorOrWarning = ({ kind, severity }: Problem): boolean => kind === 'file' && severity !== 'note';
 
 /** Returns the swarm with the specs that Docker would make of the files. */
 function withWantedSpecs(cluster: ClusterView, files: StackFiles): ClusterView {

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { serviceOf } from '../../diagnosis/testing/timeline';
 import { english, say } from '../../formats/message';
-import type { SwarmProblem } from '../../observation/finding';
+import type { SwarmProblem } from '../../observation/swarm-problem';
 import type { Problem } from '../../problems/problem';
-import { failuresByService, mergeRunningMistakes } from './merge-running';
+import { failuresByService, mergeSpecProblems } from './merge-running';
 
 const message = say('{0}', 'It is wrong.');
 const services = [serviceOf('web'), serviceOf('api')];
@@ -18,7 +18,7 @@ const mistakeOf = (code: string, service: string, more: Partial<Problem> = {}): 
   ...more,
 });
 const merge = (findings: SwarmProblem[], mistakes: Problem[], tried: object[] = []) =>
-  mergeRunningMistakes(findings, mistakes, tried as Parameters<typeof mergeRunningMistakes>[2], services);
+  mergeSpecProblems(findings, mistakes, tried as Parameters<typeof mergeSpecProblems>[2], services);
 
 it('the merge counts an error as a service’s failure, but not a note', () => {
   expect([...failuresByService([findingOf('unhealthy')]).keys()]).toEqual(['web']);

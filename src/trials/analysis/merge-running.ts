@@ -5,8 +5,8 @@ import type { Message } from '../../formats/message';
 import { orInEditor, say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
 import { quoteIfNeeded } from '../../formats/words';
-import type { SwarmProblem } from '../../observation/finding';
-import { aboutService, shortList, theSwarm } from '../../observation/finding';
+import type { SwarmProblem } from '../../observation/swarm-problem';
+import { aboutService, shortList, theSwarm } from '../../observation/swarm-problem';
 import type { Problem } from '../../problems/problem';
 import { firstService } from '../../problems/problem';
 import { causeOf } from '../../rules/codes';
@@ -14,63 +14,68 @@ import { unknownName } from '../../rules/names/unknown-name';
 import type { TriedConnection } from '../connections/connection';
 import { explainsConnection, isAboutHost } from '../judge/links';
 
-/** Returns the findings about failing tasks, by the ID of their service. */
-export function failuresByService(findings: readonly SwarmProblem[]): Map<string, SwarmProblem> {
-  const failures = findings.filter(({ code, severity }) => causeOf({ code })?.isTaskFailure && severity !== 'note');
-  // A service's worst finding comes first in the list, and must be the one that the map keeps.
+/** Returns the problems about failing tasks, by the ID of their service. */
+export function failuresByService(problems: readonly SwarmProblem[]): Map<string, SwarmProblem> {
+  const failures = problems.filter(({ code, severity }) => causeOf({ code })?.isTaskFailure && severity !== 'note');
+  // A service's worst problem comes first in the list, and must be the one that the map keeps.
   return new Map(
-    failures.toReversed().flatMap((finding) => (finding.serviceIDs ?? []).map((id) => [id, finding] as const)),
+    failures.toReversed().flatMap((problem) => (problem.serviceIDs ?? []).map((id) => [id, problem] as const)),
   );
 }
 
 const maxHints = 3;
 
-/** A mistake that a finding or a connection already shows is left out. One that may explain a failure joins its evidence. */
-export function mergeRunningMistakes(
-  findings: readonly SwarmProblem[],
-  mistakes: readonly Problem[],
+/** A mistake that a problem or a connection already shows is left out. One that may explain a failure joins its evidence. */
+export function mergeSpecProblems(
+  problems: readonly SwarmProblem[],
+  specProblems: readonly Problem[],
   tried: readonly TriedConnection[],
   services: readonly Service[],
 ): SwarmProblem[] {
   const byName = new Map(services.map((service) => [service.Spec.Name, service]));
-  const serviceOf = (mistake: Problem) => byName.get(firstService(mistake) ?? '');
+  const serviceOf = (specProblem: Problem) => byName.get(firstService(specProblem) ?? '');
   const broken = tried.filter(({ result }) => result === 'fails');
-  const shown = groupBy(findings, causeOf);
+  const shown = groupBy(problems, causeOf);
 
-  const isShown = (mistake: Problem) => {
-    const { ID = '' } = serviceOf(mistake) ?? {};
-    const cause = causeOf(mistake);
+  const isShown = (specProblem: Problem) => {
+    const { ID = '' } = serviceOf(specProblem) ?? {};
+    const cause = causeOf(specProblem);
     const same = [...(shown.get(cause) ?? []), ...(cause?.leadsTo ? (shown.get(cause.leadsTo) ?? []) : [])];
     return (
       same.some(({ subject, serviceIDs = [] }) => subject.id === ID || serviceIDs.includes(ID)) ||
-      broken.some((connection) => explainsConnection(mistake, connection) || isNameOf(mistake, connection))
+      broken.some((connection) => explainsConnection(specProblem, connection) || isNameOf(specProblem, connection))
     );
   };
-  const open = mistakes.filter((mistake) => !isShown(mistake)).sort((a, b) => compareNatural(ownerOf(a), ownerOf(b)));
+  const open = specProblems
+    .filter((specProblem) => !isShown(specProblem))
+    .sort((a, b) => compareNatural(ownerOf(a), ownerOf(b)));
 
-  const failures = failuresByService(findings);
-  const hints = groupBy(open, (mistake) =>
-    causeOf(mistake)?.mayExplainFailure ? failures.get(serviceOf(mistake)?.ID ?? '') : undefined,
+  const failures = failuresByService(problems);
+  const hints = groupBy(open, (specProblem) =>
+    causeOf(specProblem)?.mayExplainFailure ? failures.get(serviceOf(specProblem)?.ID ?? '') : undefined,
   );
-  const explained = findings.map((finding) => {
-    const own = (hints.get(finding) ?? []).slice(0, maxHints).map(describeHint);
-    return { ...finding, evidence: [...finding.evidence, ...own], hints: [...(finding.hints ?? []), ...own] };
+  const explained = problems.map((problem) => {
+    const own = (hints.get(problem) ?? []).slice(0, maxHints).map(describeHint);
+    return { ...problem, evidence: [...problem.evidence, ...own], hints: [...(problem.hints ?? []), ...own] };
   });
 
   const alone = groupBy(hints.get(undefined) ?? [], ({ code }) => code);
-  return [...explained, ...[...alone.values()].flatMap((same) => joinMistakes(same, serviceOf))];
+  return [...explained, ...[...alone.values()].flatMap((same) => joinSpecProblems(same, serviceOf))];
 }
 
 /** The rules see one stack at a time, so they miss a name that the copy finds in another stack. */
-const isNameOf = (mistake: Problem, { service, host }: TriedConnection): boolean =>
-  mistake.code === unknownName.code && firstService(mistake) === service && isAboutHost(mistake, host);
+const isNameOf = (specProblem: Problem, { service, host }: TriedConnection): boolean =>
+  specProblem.code === unknownName.code && firstService(specProblem) === service && isAboutHost(specProblem, host);
 
-const ownerOf = (mistake: Problem): string => firstService(mistake) ?? mistake.stack ?? '';
+const ownerOf = (specProblem: Problem): string => firstService(specProblem) ?? specProblem.stack ?? '';
 
-const describeHint = (mistake: Problem): Message =>
-  say('Possible cause in the spec of {0} ({1}): {2}', ownerOf(mistake), mistake.code, [mistake.message]);
+const describeHint = (specProblem: Problem): Message =>
+  say('Possible cause in the spec of {0} ({1}): {2}', ownerOf(specProblem), specProblem.code, [specProblem.message]);
 
-function joinMistakes(same: readonly Problem[], serviceOf: (mistake: Problem) => Service | undefined): SwarmProblem[] {
+function joinSpecProblems(
+  same: readonly Problem[],
+  serviceOf: (specProblem: Problem) => Service | undefined,
+): SwarmProblem[] {
   const [first] = same;
   if (!first) return [];
 

@@ -16,7 +16,7 @@ export type SilenceTest = (problem: Parameters<Silencer['silencesRunning']>[0]) 
 
 const silencingComment = /swarmscope-ignore/i;
 
-/** A finding about several connections or services is silenced only if each of them is. */
+/** A problem about several connections or services is silenced only if each of them is. */
 export async function readSilences(opened: OpenedProject, request: AnalysisRequest): Promise<SilenceTest> {
   const ignore = [...(request.ignore ?? []), ...opened.folders.flatMap(readIgnoredByProject)];
   const { read } = request.files.disk;

@@ -5,7 +5,7 @@ import { groupBy } from '../../formats/collections';
 import { runToCompletion } from '../../formats/steps';
 import type { Problem } from '../../problems/problem';
 import { readAcceptingComments } from '../../rules/check/accepting';
-import type { CheckOptions, StackFindings, StackToCheck } from '../../rules/check/check';
+import type { CheckOptions, StackProblems, StackToCheck } from '../../rules/check/check';
 import { checkEachStack } from '../../rules/check/check';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import { readContents } from '../../stack/checks';
@@ -22,7 +22,7 @@ import { readEarlierForms, readOwnImages } from './rule-inputs';
 import { readSettings } from './settings';
 
 /** A stack with the problems of its files, before the judge has seen them. */
-export type CheckedStack = Omit<AnalysedStack, 'judgements' | 'plan'> & StackFindings;
+export type CheckedStack = Omit<AnalysedStack, 'judgements' | 'plan'> & StackProblems;
 
 export interface Checked<Stack = CheckedStack> {
   readonly stacks: readonly Stack[];
@@ -36,8 +36,8 @@ export const joinResults = <Stack>(parts: readonly Checked<Stack>[]): Checked<St
 
 /** Judges the problems of a stack's files together with those of its trial. */
 export function judgeStack(checked: CheckedStack, facts: Facts, ofTrial: readonly Problem[] = []): AnalysedStack {
-  const { diagnostics, silenced, ...stack } = checked;
-  const judgements = judge([...ofTrial, ...diagnostics, ...silenced], {
+  const { problems, silenced, ...stack } = checked;
+  const judgements = judge([...ofTrial, ...problems, ...silenced], {
     ...facts,
     silenced: new Set([...silenced, ...(facts.silenced ?? [])]),
     comments: readAcceptingComments(stack.written),
@@ -80,8 +80,8 @@ async function checkSafely(round: Round, options: CheckOptions, request: Analysi
   const found = await runSteps(catching(checkEachStack(all, options)));
   if (typeof found !== 'string') {
     const results = stacks.map(({ opened, stack, written, isUnsure, swarm }, index) => {
-      const { diagnostics = [], silenced = [] } = found[index] ?? {};
-      return { opened, stack, isUnsure, swarm, written, diagnostics, silenced };
+      const { problems = [], silenced = [] } = found[index] ?? {};
+      return { opened, stack, isUnsure, swarm, written, problems, silenced };
     });
     return { stacks: results, unread: [] };
   }

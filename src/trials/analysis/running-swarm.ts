@@ -1,8 +1,8 @@
 // A running swarm is one of a project's swarms, and it knows better than the search which stacks it has.
 
 import { say } from '../../formats/message';
-import { shortList } from '../../observation/finding';
 import { stackOf } from '../../observation/observation';
+import { shortList } from '../../observation/swarm-problem';
 import { unknownSwarm } from '../../stack/project/types';
 import type { AnalysisRequest } from './analysis';
 import type { ReadStack, ReadStacks } from './read-stacks';

@@ -26,8 +26,8 @@ export class Silencer {
   readonly #ignored: ReadonlySet<string>;
   readonly #texts = new Map<string, string>();
   readonly #tests = new Map<string, LineTest>();
-  /** The silenced findings of the rules. */
-  readonly #findings: readonly Problem[];
+  /** The silenced problems of the rules. */
+  readonly #fileProblems: readonly Problem[];
 
   constructor(
     stacks: readonly { readonly written: LoadedStack; readonly silenced: readonly Problem[] }[],
@@ -35,7 +35,7 @@ export class Silencer {
     request: Pick<AnalysisRequest, 'ignore'>,
   ) {
     this.#ignored = new Set(request.ignore?.flatMap(silencedCodes));
-    this.#findings = stacks.flatMap(({ silenced }) => silenced);
+    this.#fileProblems = stacks.flatMap(({ silenced }) => silenced);
     for (const { name, document } of stacks.flatMap(({ written }) => written.sources))
       this.#texts.set(name, document.text);
   }
@@ -64,7 +64,7 @@ export class Silencer {
   async silences(connection: TriedConnection): Promise<boolean> {
     const { result, before = 'fails', service, fault } = connection;
     if (result !== 'fails' || before !== 'fails') return false;
-    if (this.#findings.some((finding) => explainsConnection(finding, connection))) return true;
+    if (this.#fileProblems.some((fileProblem) => explainsConnection(fileProblem, connection))) return true;
 
     const declared = await this.finder.declarationLine(connection);
     const places = [...(declared ? [declared] : []), ...this.#linesOf([service, fault?.service])];
@@ -80,7 +80,9 @@ export class Silencer {
 
     const codes = silencedCodes(problem.code);
     const isFound = (service: string | undefined) =>
-      this.#findings.some((finding) => firstService(finding) === service && codes.includes(finding.code));
+      this.#fileProblems.some(
+        (fileProblem) => firstService(fileProblem) === service && codes.includes(fileProblem.code),
+      );
     return services.every((service) => isFound(service) || this.#isMarked(codes, this.#linesOf([service])));
   }
 

@@ -88,14 +88,14 @@ export async function tryCompleted(
     const result = checked.stacks.find(({ opened }) => opened === stack.source.opened);
     if (!tried || !result) continue;
 
-    const { written, diagnostics } = result;
+    const { written, problems: fileProblems } = result;
     const clashes = cluster?.services ? [] : doubtRivals(stack.source, round);
     const hosts = isAlone && !cluster ? assumedHosts(written, tried.plan) : [];
     const lacksInputs = reported.length === 1 && tried.plan.missing;
     const examples = lacksInputs && (await completeOne(stack.source, request, allExamples));
 
     // The silenced connections go first, so that none takes the place of another one with the same cause.
-    const { heard, silenced } = await silencer.splitConnections(decideConnections(tried.plan, diagnostics));
+    const { heard, silenced } = await silencer.splitConnections(decideConnections(tried.plan, fileProblems));
     const facts: Plan = {
       ...tried.plan,
       compared: heard,
@@ -105,11 +105,11 @@ export async function tryCompleted(
     };
 
     const shown = [...findConnectionProblems(facts), ...clashes, ...tried.problems];
-    const ofTrial = [...shown, ...findHiddenFailures(facts, shown, diagnostics)];
+    const ofTrial = [...shown, ...findHiddenFailures(facts, shown, fileProblems)];
     const quiet = new Set([...silenced, ...shown.filter((problem) => silencer.silencesTried(problem, facts))]);
-    const problems = [...ofTrial.filter((problem) => !quiet.has(problem)), ...diagnostics];
+    const problems = [...ofTrial.filter((problem) => !quiet.has(problem)), ...fileProblems];
 
-    const plan = { ...facts, places: await finder.findPlanPlaces(facts, [...ofTrial, ...diagnostics]) };
+    const plan = { ...facts, places: await finder.findPlanPlaces(facts, [...ofTrial, ...fileProblems]) };
     const earlier = compare({ written, problems, plan }, stack);
     stacks.push(judgeStack(result, { gate, plan, earlier, silenced: quiet }, [...ofTrial, ...silenced]));
   }

@@ -6,7 +6,7 @@ import type { Problem } from '../../problems/problem';
 import { firstService } from '../../problems/problem';
 import { readAcceptingComments } from '../../rules/check/accepting';
 import { levelOf } from '../../rules/codes';
-import { isFileProblem } from '../../stack/checks/diagnostic';
+import { isFileProblem } from '../../stack/checks/file-problem';
 import type { Side } from '../analysis/earlier';
 import { compareSides } from '../analysis/earlier';
 import type { EarlierSide } from '../judge/facts';
@@ -43,22 +43,24 @@ export interface Counts {
 
 /** `ofBase` are the judgements of the base alone. */
 export function countEarlier({ kept, gone }: EarlierSide, ofBase: readonly Judgement[], after: Side): Counts {
-  const mistakes = [
+  const fileProblems = [
     ...kept.filter(isFileProblem).filter(isError),
     ...gone.filter(isFileProblem).filter(({ severity }) => severity !== 'note'),
   ];
 
   // A mistake in the files stands for the refusal or the failure that it explains.
-  const causes = new Set<Problem>(mistakes);
-  const explained = new Set(ofBase.filter((one) => one.mistakes?.some((m) => causes.has(m))).map((one) => one.problem));
+  const causes = new Set<Problem>(fileProblems);
+  const explained = new Set(
+    ofBase.filter((one) => one.fileProblems?.some((m) => causes.has(m))).map((one) => one.problem),
+  );
   const isExplained = (problem: Problem) => (problem.kind === 'refusal' ? causes.size > 0 : explained.has(problem));
   const isCounted = (problem: Problem) =>
     !isFileProblem(problem) && (levelOf(problem) ?? 'doubt') !== 'doubt' && !isExplained(problem);
-  const counted = [...mistakes, ...[...kept, ...gone].filter(isCounted)];
+  const counted = [...fileProblems, ...[...kept, ...gone].filter(isCounted)];
 
   // A rule may stay silent about a service that has another error, while Docker refuses it as before.
   const refusal = ofBase.find(({ problem }) => problem.kind === 'refusal');
-  const stillRefused = refusal && english(refusal.problem.message) === after.plan?.refusal ? refusal.mistakes : [];
+  const stillRefused = refusal && english(refusal.problem.message) === after.plan?.refusal ? refusal.fileProblems : [];
   const repaired = counted.filter(
     (problem) => gone.includes(problem) && !stillRefused?.includes(problem) && showsRepair(after, problem),
   );

@@ -16,7 +16,7 @@ import type { Base, Comparison } from './comparison';
 import { findEarlierRound, readSides } from './sides';
 import { listStackAccounts } from './stack-accounts';
 
-const sideOf = ({ written, diagnostics }: CheckedStack) => ({ written, problems: diagnostics });
+const sideOf = ({ written, problems }: CheckedStack) => ({ written, problems: problems });
 
 /** Works as `analyse` does. Both sides get the swarm, the images file and the silenced codes that the project has now. */
 export async function compareWithBase(
@@ -40,10 +40,10 @@ export async function compareWithBase(
   const checked = after.stacks.map((stack) => {
     const old = before.stacks.find(({ opened }) => opened === sides.earlier.get(stack.opened)?.opened);
     const earlier = compareWithBaseSide(old && sideOf(old), sideOf(stack));
-    return { ...judgeStack(stack, { gate: request.gate, earlier }), findings: earlier };
+    return { ...judgeStack(stack, { gate: request.gate, earlier }), fileProblems: earlier };
   });
   const list = (part: 'kept' | 'gone') =>
-    checked.flatMap(({ findings }) => findings[part]).filter(({ severity }) => severity !== 'note');
+    checked.flatMap(({ fileProblems }) => fileProblems[part]).filter(({ severity }) => severity !== 'note');
   const ofRules = {
     stacks: checked,
     unread: [],

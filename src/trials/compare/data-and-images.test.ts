@@ -3,7 +3,7 @@ import { english } from '../../formats/message';
 import { findFileStep } from '../../problems/fix';
 import { levelOf } from '../../rules/codes';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
-import { isFileProblem } from '../../stack/checks/diagnostic';
+import { isFileProblem } from '../../stack/checks/file-problem';
 import { openProject } from '../../stack/project/open';
 import { memoryDisk } from '../../stack/project/testing/memory-disk';
 import { analyse } from '../analysis/analyse';
@@ -29,12 +29,12 @@ async function compare(before: Files, after: Files, trial?: { host: typeof nodeT
   return (await compareWithBase(await openProject({ folders: ['/repo'] }, files.disk), { files, trial }, base)).stacks;
 }
 
-const findMistakes = (stacks: readonly AnalysedStack[]) =>
+const findFileProblems = (stacks: readonly AnalysedStack[]) =>
   stacks
     .flatMap(({ judgements }) => judgements.flatMap(({ problem, age }) => (age === 'old' ? [] : problem)))
     .filter(isFileProblem);
 
-const checkChange = async (before: Files, after: Files) => findMistakes(await compare(before, after));
+const checkChange = async (before: Files, after: Files) => findFileProblems(await compare(before, after));
 
 const planChange = async (before: Files, after: Files) =>
   (await compare(before, after, { host: nodeTimers })).flatMap((stack) => planOf(stack) ?? []);
@@ -56,7 +56,7 @@ describe('an image that is built from a database is that database', () => {
   async function findCodes(texts: Files, trial?: { host: typeof nodeTimers }) {
     const files = filesOf(texts);
     const { stacks } = await analyse(await openProject({ folders: ['/repo'] }, files.disk), { files, trial });
-    return findMistakes(stacks)
+    return findFileProblems(stacks)
       .filter(levelOf)
       .map(({ code }) => code);
   }

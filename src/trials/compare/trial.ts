@@ -31,7 +31,7 @@ import type { TriedInputs } from './stack-accounts';
 
 interface Change {
   readonly sides: Sides;
-  readonly checked: readonly (AnalysedStack & { readonly findings: Matched<Problem> })[];
+  readonly checked: readonly (AnalysedStack & { readonly fileProblems: Matched<Problem> })[];
   readonly now: RequestWithTrial;
   readonly past: RequestWithTrial;
 }
@@ -43,7 +43,7 @@ export async function tryChangedStacks(rounds: readonly Round[], change: Change)
   const { stacks, unread } = joinResults(parts);
   const compared = parts.flatMap((part) => part.stacks);
   const untried = change.checked.filter(({ opened }) => !stacks.some((stack) => stack.opened === opened));
-  const errors = (part: 'kept' | 'gone') => untried.flatMap(({ findings }) => findings[part]).filter(isError);
+  const errors = (part: 'kept' | 'gone') => untried.flatMap(({ fileProblems }) => fileProblems[part]).filter(isError);
   const trial: TrialResult = {
     profile: profileOf(change.now),
     nodeCount: parts.find(({ nodeCount }) => nodeCount)?.nodeCount,
@@ -69,7 +69,8 @@ async function tryRound(round: Round, change: Change) {
   const changed = await findChanged(before, after, change);
   const hasNews = (read: ReadStack) =>
     checked.some(
-      ({ opened, findings }) => opened === read.opened && findings.added.some(({ severity }) => severity !== 'note'),
+      ({ opened, fileProblems }) =>
+        opened === read.opened && fileProblems.added.some(({ severity }) => severity !== 'note'),
     );
   const affected = new Set(round.stacks.filter((read) => changed.has(read.stack) || hasNews(read)).map(nameOf));
   const focus = (whole: Round): Round => ({

@@ -3,7 +3,7 @@
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import { hashText } from '../../simulation/runtime/hash';
 import type { Fault, Subject, TriedConnection } from './connection';
 import { adviceFor } from './next-steps';

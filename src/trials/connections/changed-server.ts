@@ -3,7 +3,7 @@ import type { ContainerSpec } from '../../api';
 import { hiddenValue } from '../../formats/credentials';
 import { say } from '../../formats/message';
 import { commandLineOf } from '../../observation/data/servers';
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import { firstStartSetting } from '../../rules/data/first-start-setting';
 import { otherPassword } from '../../rules/secrets/other-password';
 import type { ImageFacts } from '../../simulation/daemon/images/facts';

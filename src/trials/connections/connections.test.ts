@@ -184,8 +184,8 @@ it.each(Object.entries(faults))(
     expect(plan.brokenConnections).toMatchObject([{ isNew: true, message: expect.stringMatching(line) }]);
 
     await deploy({ ...sound, ...change });
-    const { findings } = await fullReport({ swarm: await readForReport(trial.client), host: nodeTimers });
-    const warnings = findings.filter(({ code }) => code === 'broken-connection').map(({ message }) => english(message));
+    const { problems } = await fullReport({ swarm: await readForReport(trial.client), host: nodeTimers });
+    const warnings = problems.filter(({ code }) => code === 'broken-connection').map(({ message }) => english(message));
     expect(warnings).toEqual([expect.stringContaining(plan.brokenConnections![0]!.message.split(': ').at(-1)!)]);
     expect(JSON.stringify([plan.connections, warnings])).not.toContain('hunter2');
   },

@@ -5,7 +5,7 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import { closestSpelling } from '../../formats/spelling';
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import type { Cause } from '../../rules/cause';
 import { copiedRouter } from '../../rules/routes/copied-router';
 import { missingPortLabel } from '../../rules/routes/missing-port-label';

@@ -2,7 +2,7 @@
 
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import { otherPort } from '../../rules/ports/other-port';
 import { unknownPort } from '../../rules/ports/unknown-port';
 import { standIn } from '../../simulation/daemon/agent/stand-in';

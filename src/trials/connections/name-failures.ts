@@ -1,7 +1,7 @@
 // The failures of a name that the specs alone explain. The DNS panel also needs them for names that no service declares.
 
 import { say } from '../../formats/message';
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import { noSharedNetwork } from '../../rules/names/no-shared-network';
 import { unknownName } from '../../rules/names/unknown-name';
 import type { Outcome } from './connection';

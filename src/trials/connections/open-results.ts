@@ -1,9 +1,9 @@
 // Says what is really unknown about an open result, where only the whole copy shows that, and chooses its next step.
 import { say } from '../../formats/message';
 import { pathsOverlap } from '../../formats/paths';
-import { shortList } from '../../observation/finding';
 import { isJob } from '../../observation/observation';
 import { replicasOf } from '../../observation/slots';
+import { shortList } from '../../observation/swarm-problem';
 import { unknownSetting } from '../../rules/routes/unknown-setting';
 import type { NextStep, Outcome } from './connection';
 import type { CopyView, RunningTask } from './copy-view';

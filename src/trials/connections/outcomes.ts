@@ -1,7 +1,7 @@
 import type { Trouble } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import { describeTrouble } from '../../rules/codes';
 import { noTask } from '../../rules/connections/no-task';
 import { otherPort } from '../../rules/ports/other-port';

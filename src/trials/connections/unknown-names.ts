@@ -2,8 +2,8 @@
 import type { Service } from '../../api';
 import { say } from '../../formats/message';
 import { placeName } from '../../formats/place';
-import { shortList } from '../../observation/finding';
 import { stackOf } from '../../observation/observation';
+import { shortList } from '../../observation/swarm-problem';
 import { unknownName } from '../../rules/names/unknown-name';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import { isWantedServer } from '../../stack/checks/discovery/wanted-server';

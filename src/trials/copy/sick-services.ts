@@ -68,11 +68,11 @@ export async function statesOf(trial: TrialCluster, counts: ServiceNameFilter = 
  * True if a service has all its tasks, however recently they started. With a paused update, every slot must have a
  * running task.
  */
-export const isAtRest = ({ kind, isVerifying, findings, running, wanted }: ServiceState): boolean =>
+export const isAtRest = ({ kind, isVerifying, problems, running, wanted }: ServiceState): boolean =>
   kind === 'well' ||
   kind === 'unknown' ||
   isVerifying === true ||
-  (findings[0]?.code === updatePaused.code && running >= wanted);
+  (problems[0]?.code === updatePaused.code && running >= wanted);
 
 /** Maps the name of each sick or unsettled service to a short reason. */
 export async function sickServices(trial: TrialCluster): Promise<Map<string, string>> {

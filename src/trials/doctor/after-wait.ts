@@ -49,13 +49,13 @@ export async function examineStack(
       deployment: { startedAt, firstSeen, sitesAnswer },
     });
 
-    const { findings, examined, lacksConnections, requests } = reportOf(cluster, stack, connections);
+    const { problems, examined, lacksConnections, requests } = reportOf(cluster, stack, connections);
     if (!examined) return notExamined(cluster.unread?.slice(0, 1).map(({ why }) => why) ?? []);
 
-    const faults = findings.filter(({ severity, code }) => severity !== 'note' || code === repeatedError.code);
+    const faults = problems.filter(({ severity, code }) => severity !== 'note' || code === repeatedError.code);
     return {
-      findings: await withTriedRepairs({
-        findings: [...faults, ...explainFailingSites(sites, connections.tried, cluster)],
+      problems: await withTriedRepairs({
+        problems: [...faults, ...explainFailingSites(sites, connections.tried, cluster)],
         cluster,
         host,
       }),
@@ -71,14 +71,14 @@ export async function examineStack(
 
 function notExamined(why: string | readonly Message[]): Look {
   const line = say("The stack's connections, data and logs weren't examined: {0}", why);
-  return { findings: [], unchecked: [line], lacksConnections: true };
+  return { problems: [], unchecked: [line], lacksConnections: true };
 }
 
 const noRequest = say("No request was seen. To judge what visitors get, add --url or turn on the proxy's access log.");
 
 /** Adds the sites' answers and the last look to what a wait has seen of the tasks. */
 export function completeWait(waited: Examination, sites: readonly Site[], look?: Look): Examination {
-  const { findings: seen = [], unchecked = [], lacksConnections = false } = look ?? {};
+  const { problems: seen = [], unchecked = [], lacksConnections = false } = look ?? {};
   const faults = seen.filter(({ code }) => code !== siteFailed.code);
   const failingSites = findFailingSites(sites).map((problem) => {
     const { fix, command, repair } = seen.find(({ subject }) => subject.name === problem.subject.name) ?? problem;
@@ -93,21 +93,21 @@ export function completeWait(waited: Examination, sites: readonly Site[], look?:
   const requests = [...sites.flatMap(describeSite), ...(look?.requests ?? [])];
   const lacksRequests =
     look && isSteady && !lacksConnections && sites.length + requests.length === 0 && !faults.some(isHarm);
-  const findings = isSteady ? addHarms(waited.findings, faults) : addFaults(waited.findings, faults);
+  const problems = isSteady ? addHarms(waited.problems, faults) : addFaults(waited.problems, faults);
 
   return {
     ...waited,
     lacksConnections: isSteady && lacksConnections,
-    findings: mergeByCause([...findings, ...failingSites]),
+    problems: mergeByCause([...problems, ...failingSites]),
     requests: lacksRequests ? [noRequest] : requests,
     unchecked: [...sites.flatMap(describeProxyAnswers), ...unchecked, ...waited.unchecked],
   };
 }
 
 /** The tasks decide a wait, and so does a site that its visitors have found down. The look's other errors are warnings. */
-function soften(finding: SwarmProblem): SwarmProblem {
-  const isOutage = finding.code === brokenConnection.code && finding.sites?.some(({ isDown }) => isDown);
-  return finding.severity === 'error' && !isOutage ? { ...finding, severity: 'warning' } : finding;
+function soften(problem: SwarmProblem): SwarmProblem {
+  const isOutage = problem.code === brokenConnection.code && problem.sites?.some(({ isDown }) => isDown);
+  return problem.severity === 'error' && !isOutage ? { ...problem, severity: 'warning' } : problem;
 }
 
 const isSame = (a: SwarmProblem, b: SwarmProblem): boolean => a.code === b.code && a.subject.id === b.subject.id;
@@ -115,21 +115,21 @@ const isSame = (a: SwarmProblem, b: SwarmProblem): boolean => a.code === b.code 
 /** An old error in a log is no harm of this deployment, but "well" must not hide it. */
 function addHarms(own: readonly SwarmProblem[], faults: readonly SwarmProblem[]): SwarmProblem[] {
   const harms = faults.filter((fault) => isHarm(fault) || fault.code === repeatedError.code);
-  return [...harms.map(soften), ...own.filter((finding) => !harms.some((harm) => isSame(harm, finding)))];
+  return [...harms.map(soften), ...own.filter((problem) => !harms.some((harm) => isSame(harm, problem)))];
 }
 
 /** Adds what else is wrong with a stack that has failed. The wait has seen more of the tasks, so its words stay. */
 function addFaults(own: readonly SwarmProblem[], faults: readonly SwarmProblem[]): SwarmProblem[] {
-  const isAboutTasks = (finding: SwarmProblem) => causeOf(finding)?.isTaskFailure;
-  const repeats = (fault: SwarmProblem, finding: SwarmProblem) =>
-    isSame(fault, finding) || (fault.subject.id === finding.subject.id && isAboutTasks(fault) && isAboutTasks(finding));
+  const isAboutTasks = (problem: SwarmProblem) => causeOf(problem)?.isTaskFailure;
+  const repeats = (fault: SwarmProblem, problem: SwarmProblem) =>
+    isSame(fault, problem) || (fault.subject.id === problem.subject.id && isAboutTasks(fault) && isAboutTasks(problem));
 
-  const completed = own.map((finding) => {
-    const hints = faults.find((fault) => repeats(fault, finding))?.hints ?? [];
-    const sites = faults.flatMap((fault) => (repeats(fault, finding) && fault.sites) || []);
-    return { ...finding, evidence: [...finding.evidence, ...hints], sites };
+  const completed = own.map((problem) => {
+    const hints = faults.find((fault) => repeats(fault, problem))?.hints ?? [];
+    const sites = faults.flatMap((fault) => (repeats(fault, problem) && fault.sites) || []);
+    return { ...problem, evidence: [...problem.evidence, ...hints], sites };
   });
   const concernsStack = ({ severity, serviceIDs }: SwarmProblem) => severity === 'error' || serviceIDs !== undefined;
-  const others = faults.filter((fault) => concernsStack(fault) && !own.some((finding) => repeats(fault, finding)));
+  const others = faults.filter((fault) => concernsStack(fault) && !own.some((problem) => repeats(fault, problem)));
   return [...completed, ...others.map(soften)];
 }

@@ -28,9 +28,9 @@ const db = { network: 'back' };
 
 describe("broken connections in the doctor's report", () => {
   it('doctor reports a broken connection once, with its DNS query, and drops the duplicate from check', async () => {
-    const { findings } = await reportOn(await swarmWith({ db, api: client('front') }));
-    expect(findings).toMatchObject([{ question: { from: 'api', name: 'db', port: 80 } }]);
-    expect(troubles(findings)).toEqual([
+    const { problems } = await reportOn(await swarmWith({ db, api: client('front') }));
+    expect(problems).toMatchObject([{ question: { from: 'api', name: 'db', port: 80 } }]);
+    expect(troubles(problems)).toEqual([
       expect.stringMatching(
         /^warning broken-connection api: api → db:80 \(DB_URL\) fails.*share no network.*simulated copy/,
       ),
@@ -39,25 +39,25 @@ describe("broken connections in the doctor's report", () => {
 
   it('doctor ignores a broken connection by the code of its cause, and not by that of another cause', async () => {
     const report = await reportOn(await swarmWith({ db, api: client('front') }));
-    const left = (code: string) => withoutIgnored(report, [code]).findings.length;
+    const left = (code: string) => withoutIgnored(report, [code]).problems.length;
     expect(['broken-connection', 'no-shared-network', 'no-route'].map(left)).toEqual([0, 0, 1]);
   });
 
   it('doctor lists a broken connection once, as evidence for the crash of its client', async () => {
-    const { findings } = await reportOn(await swarmWith({ db, api: client('front', 'exit 1') }));
-    expect(findings).toMatchObject([{ code: 'crash-loop', question: { from: 'api', name: 'db' } }]);
+    const { problems } = await reportOn(await swarmWith({ db, api: client('front', 'exit 1') }));
+    expect(problems).toMatchObject([{ code: 'crash-loop', question: { from: 'api', name: 'db' } }]);
     expect(
-      findings[0]!.evidence.map(english).filter((line) => line.includes('DB_URL') || line.includes('network')),
+      problems[0]!.evidence.map(english).filter((line) => line.includes('DB_URL') || line.includes('network')),
     ).toEqual([expect.stringContaining('fails on a simulated copy of the swarm: api → db:80')]);
   });
 
   it("doctor suggests plan for a stack's broken connection, and omits it from another stack's report", async () => {
     const blog = { Labels: { 'com.docker.stack.namespace': 'blog' } };
     const swarm = await swarmWith({ db, shop_api: { ...client('front'), Labels }, blog_web: blog });
-    expect((await reportOn(swarm, { stack: 'shop' })).findings).toMatchObject([
+    expect((await reportOn(swarm, { stack: 'shop' })).problems).toMatchObject([
       { code: 'broken-connection', command: 'swarmscope plan --stack shop FILE' },
     ]);
-    expect((await reportOn(swarm, { stack: 'blog' })).findings).toEqual([]);
+    expect((await reportOn(swarm, { stack: 'blog' })).problems).toEqual([]);
   });
 
   it.each([false, true])(
@@ -68,8 +68,8 @@ describe("broken connections in the doctor's report", () => {
         api: client('back'),
         cron: client('back', 'exit 1'),
       });
-      const { findings } = await reportOn(swarm, isExact ? { state: await swarm.client.lab.state() } : {});
-      expect(troubles(findings)).toEqual([
+      const { problems } = await reportOn(swarm, isExact ? { state: await swarm.client.lab.state() } : {});
+      expect(troubles(problems)).toEqual([
         expect.stringMatching(/^error no-suitable-node db/),
         expect.stringMatching(/^error crash-loop cron.*A server that the service needs is down: cron → db/),
       ]);
@@ -81,7 +81,7 @@ it('doctor reports nothing for a working connection, and lists an uncertain one 
   const report = await reportOn(
     await swarmWith({ db, api: client('back'), job: client('back', 'sleep 1d', 'http://nas') }),
   );
-  expect(troubles(report.findings)).toEqual([]);
+  expect(troubles(report.problems)).toEqual([]);
   expect(report.unchecked.map(english).filter((line) => line.includes('→'))).toEqual([
     expect.stringContaining('job → nas'),
   ]);
@@ -89,8 +89,8 @@ it('doctor reports nothing for a working connection, and lists an uncertain one 
 
 it("if the swarm can't be copied, doctor keeps its other findings and lists connections as unchecked", async () => {
   const swarm = await swarmWith({ db, api: client('back', 'exit 1') });
-  const { findings, unchecked } = await reportOn(swarm, { state: ['broken'] });
-  expect(findings.map(({ code }) => code)).toEqual(['crash-loop']);
+  const { problems, unchecked } = await reportOn(swarm, { state: ['broken'] });
+  expect(problems.map(({ code }) => code)).toEqual(['crash-loop']);
   expect(unchecked.map(english).join()).toContain("Connections weren't checked, because the swarm couldn't be copied");
 });
 

@@ -1,14 +1,14 @@
-// Turns the results of connection tests into the doctor's findings.
+// Turns the results of connection tests into the doctor's problems.
 
 import type { Service } from '../../api';
 import type { Observation, SwarmProblem } from '../../diagnosis';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { aboutService, theSwarm } from '../../observation/finding';
 import { editFix, joinSentences } from '../../observation/fixes';
 import { stackOf } from '../../observation/observation';
 import { replicasOf } from '../../observation/slots';
+import { aboutService, theSwarm } from '../../observation/swarm-problem';
 import { codeIn } from '../../rules/cause';
 import { describeBrokenConnection } from '../../rules/connections/broken-connection';
 import { noTask } from '../../rules/connections/no-task';
@@ -29,24 +29,24 @@ import {
   reasonLines,
 } from '../connections/words';
 import { joinOutages } from './outages';
-import type { Connections, ReportedFinding } from './report';
+import type { Connections, ExaminedProblem } from './report';
 
-/** Adds a warning for each cause of broken connections. The connection of a failing client goes into that client's finding. */
+/** Adds a warning for each cause of broken connections. The connection of a failing client goes into that client's problem. */
 export function withBrokenConnections(
-  findings: readonly SwarmProblem[],
+  problems: readonly SwarmProblem[],
   { tried: connections, quotes, outages }: Connections,
   { services = [] }: Observation,
 ): SwarmProblem[] {
   const byName = new Map(services.map((service) => [service.Spec.Name, service]));
-  const failures = failuresByService(findings);
-  const reported = new Set(findings.flatMap(({ code, serviceIDs = [] }) => serviceIDs.map((id) => `${code} ${id}`)));
+  const failures = failuresByService(problems);
+  const reported = new Set(problems.flatMap(({ code, serviceIDs = [] }) => serviceIDs.map((id) => `${code} ${id}`)));
   const isReported = (connection: TriedConnection) => {
     const servers = (connection.leadsTo ?? []).flatMap((name) => byName.get(name) ?? []);
-    // If the server has replicas but no running task, another finding already reports that.
+    // If the server has replicas but no running task, another problem already reports that.
     if (connection.code === noTask.code) return servers.some((server) => replicasOf(server) > 0);
     if (
       connection.code === gossipPortClosed.code &&
-      findings.some(({ code }) => code === codeIn('doctor', gossipPortClosed))
+      problems.some(({ code }) => code === codeIn('doctor', gossipPortClosed))
     )
       return true;
     return connectionCodes(connection).some((code) => servers.some(({ ID }) => reported.has(`${code} ${ID}`)));
@@ -62,25 +62,25 @@ export function withBrokenConnections(
   const lostSites = groupBy(
     connections.filter((connection) => connection.code === noTask.code && isSite(connection)),
     ({ fault }) =>
-      findings.find(
+      problems.find(
         ({ severity, serviceIDs }) =>
           severity === 'error' && serviceIDs?.includes(byName.get(fault?.service ?? '')?.ID ?? ''),
       ),
   );
-  const withSites = (finding: SwarmProblem): SwarmProblem => {
+  const withSites = (problem: SwarmProblem): SwarmProblem => {
     const sites = lostSites
-      .get(finding)
+      .get(problem)
       ?.map((route) => ({ name: nameSite(route, byName.get(route.service)), isDown: true }));
-    return sites ? { ...finding, sites } : finding;
+    return sites ? { ...problem, sites } : problem;
   };
   const unserved = groupBy(
     connections.filter((connection) => connection.code === noTask.code && isReported(connection)),
     failureOf,
   );
-  const explained = findings.map((finding): SwarmProblem => {
-    const own = distinctBrokenConnections(byClient.get(finding) ?? []);
-    const down = finding.code === mutualWait.code ? [] : (unserved.get(finding) ?? []);
-    if (own.length + down.length === 0) return withSites(finding);
+  const explained = problems.map((problem): SwarmProblem => {
+    const own = distinctBrokenConnections(byClient.get(problem) ?? []);
+    const down = problem.code === mutualWait.code ? [] : (unserved.get(problem) ?? []);
+    if (own.length + down.length === 0) return withSites(problem);
     const hints = [
       ...own.map((connection) =>
         quoteOf(connection)
@@ -90,26 +90,26 @@ export function withBrokenConnections(
       ...down.map((connection) => say('A server that the service needs is down: {0}', [connectionTitle(connection)])),
     ];
     return {
-      ...withSites(finding),
-      evidence: [...finding.evidence, ...hints],
+      ...withSites(problem),
+      evidence: [...problem.evidence, ...hints],
       hints,
-      fix: joinSentences(finding.fix, own[0]?.fix),
+      fix: joinSentences(problem.fix, own[0]?.fix),
       question: own[0]?.question,
     };
   });
-  const alone = groupByCause(byClient.get(undefined) ?? []).map((group) => findingOf(group, byName, quoteOf));
+  const alone = groupByCause(byClient.get(undefined) ?? []).map((group) => problemOf(group, byName, quoteOf));
   return [...explained, ...joinOutages(alone, outageOf)];
 }
 
-/** The most connections that a finding's evidence names. JSON has all of them. */
+/** The most connections that a problem's evidence names. JSON has all of them. */
 const maxListed = 10;
 
 /** Returns one warning for all connections with one cause. Its subject is the service that has to change. */
-function findingOf(
+function problemOf(
   group: CauseGroup,
   byName: ReadonlyMap<string, Service>,
   quoteOf: (connection: TriedConnection) => Message | undefined,
-): ReportedFinding {
+): ExaminedProblem {
   const { connections, fault } = group;
   const first = connections[0]!;
   const isShared = connections.length > 1;

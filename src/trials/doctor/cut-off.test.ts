@@ -30,7 +30,7 @@ it.each([
 ])('judges connections by the nodes of their tasks (a node is cut off: %s)', async (isCut, expected) => {
   const cluster = await readForReport(await startSwarm(isCut));
   const { tried } = await connectionsIn({ cluster, host });
-  const codes = reportOf(cluster, undefined, { tried }).findings.map(({ code }) => code);
+  const codes = reportOf(cluster, undefined, { tried }).problems.map(({ code }) => code);
 
   expect(Object.fromEntries(tried.map((one) => [one.host, one.isPartial ? 'partly' : one.result]))).toEqual(expected);
   expect(codes.includes('gossip-blocked')).toBe(isCut);

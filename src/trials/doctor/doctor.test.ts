@@ -17,7 +17,7 @@ const of = (stack: string) => ({ Labels: { 'com.docker.stack.namespace': stack }
 const volume = {
   container: { Mounts: [{ Type: 'volume', Source: 'data', Target: '/data', VolumeOptions: of('shop') }] },
 } as const;
-const codes = ({ findings }: { findings: readonly { code: string }[] }) => findings.map(({ code }) => code);
+const codes = ({ problems }: { problems: readonly { code: string }[] }) => problems.map(({ code }) => code);
 
 describe("the doctor's report", () => {
   it("the doctor's report merges equal notes, can be limited to a stack, and is the same for a snapshot", async () => {
@@ -50,7 +50,7 @@ describe("the doctor's report", () => {
     expect(text).not.toContain('tr0ub4dor');
   });
 
-  it("the doctor's report has one finding for a fault that both the diagnosis and the probe detect", async () => {
+  it("the doctor's report has one problem for a fault that both the diagnosis and the probe detect", async () => {
     const { client, pass } = await testSwarm();
     await client.lab.addFault({ kind: 'cut', node: 'swarm-2', plane: 'gossip' });
     await pass(60);

@@ -8,7 +8,7 @@ import { reportOf } from './report';
 
 /** Expects these errors and warnings, and no others. */
 function finds(swarm: ExaminedSwarm, ...patterns: RegExp[]): void {
-  expect(troubles(reportOf(swarm).findings)).toEqual(patterns.map((pattern) => expect.stringMatching(pattern)));
+  expect(troubles(reportOf(swarm).problems)).toEqual(patterns.map((pattern) => expect.stringMatching(pattern)));
 }
 
 async function readAfter(seconds: number, swarm: TestSwarm): Promise<ExaminedSwarm> {
@@ -16,7 +16,7 @@ async function readAfter(seconds: number, swarm: TestSwarm): Promise<ExaminedSwa
   return readObservation(swarm.client);
 }
 
-const codes = (swarm: ExaminedSwarm) => reportOf(swarm).findings.map(({ code }) => code);
+const codes = (swarm: ExaminedSwarm) => reportOf(swarm).problems.map(({ code }) => code);
 const withTasks = (swarm: ExaminedSwarm, change: (task: Task) => Partial<Task>): ExaminedSwarm => ({
   ...swarm,
   tasks: swarm.tasks!.map((task) => ({ ...task, ...change(task) })),

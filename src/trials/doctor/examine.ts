@@ -85,5 +85,5 @@ export async function fullReport({
   ...options
 }: Omit<ExamineOptions, 'cluster'> & { readonly swarm: ExaminedSwarm }): Promise<Examination> {
   const report = reportOf(swarm, options.stack, await connectionsIn({ ...options, cluster: swarm }));
-  return { ...report, findings: await withTriedRepairs({ ...options, cluster: swarm, findings: report.findings }) };
+  return { ...report, problems: await withTriedRepairs({ ...options, cluster: swarm, problems: report.problems }) };
 }

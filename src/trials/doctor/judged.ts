@@ -1,17 +1,17 @@
 // Lets the judge decide about the doctor's problems. The exit status, the headline and the printed severities follow from that.
-import type { Unchecked } from '../../observation/finding';
-import { bySeverity } from '../../observation/finding';
+import type { Unchecked } from '../../observation/swarm-problem';
+import { bySeverity } from '../../observation/swarm-problem';
 import type { Gate } from '../../problems/gate';
 import { defaultGate } from '../../problems/gate';
 import type { Judgement } from '../../problems/judgement';
 import { stops } from '../../problems/judgement';
 import type { Severity } from '../../problems/problem';
 import { judge } from '../judge/judge';
-import type { Examination, ReportedFinding } from './report';
+import type { Examination, ExaminedProblem } from './report';
 
-export interface JudgedSwarm extends Omit<Examination, 'findings'> {
+export interface JudgedSwarm extends Omit<Examination, 'problems'> {
   /** The worst comes first. */
-  readonly judgements: readonly Judgement<ReportedFinding>[];
+  readonly judgements: readonly Judgement<ExaminedProblem>[];
   /** 1 if a problem stops the gate, and else 2 if too little could be examined to pass it. */
   readonly status: 0 | 1 | 2;
 }
@@ -23,8 +23,12 @@ export function severityOf(judgement: Judgement): Severity {
 }
 
 /** With `stack`, a value of `--accept` may leave out the stack's name. */
-export function judgeSwarm({ findings, ...facts }: Examination, gate: Gate = defaultGate, stack?: string): JudgedSwarm {
-  const problems = findings.map((finding): ReportedFinding => ({ ...finding, stack }));
+export function judgeSwarm(
+  { problems: found, ...facts }: Examination,
+  gate: Gate = defaultGate,
+  stack?: string,
+): JudgedSwarm {
+  const problems = found.map((problem): ExaminedProblem => ({ ...problem, stack }));
   const judgements = judge(problems, { gate }).sort((a, b) =>
     bySeverity({ severity: severityOf(a) }, { severity: severityOf(b) }),
   );

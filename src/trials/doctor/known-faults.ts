@@ -16,7 +16,7 @@ export class KnownFaults {
   constructor(private readonly excuses?: Excuse) {}
 
   /** The faults of the services that the wait leaves out, as warnings. */
-  get findings(): SwarmProblem[] {
+  get problems(): SwarmProblem[] {
     return [...this.#excused.values()].map((finding) => ({ ...finding, severity: 'warning' }));
   }
 
@@ -29,8 +29,8 @@ export class KnownFaults {
 
     const before = this.#excused.size;
     for (const { service, state, pause } of services) {
-      const sickness = state.kind === 'sick' ? (pause ?? state.findings[0]) : undefined;
-      const fault = failures.find((failure) => failure.service === service)?.finding ?? sickness;
+      const sickness = state.kind === 'sick' ? (pause ?? state.problems[0]) : undefined;
+      const fault = failures.find((failure) => failure.service === service)?.problem ?? sickness;
       const wasFailing = this.#earlier.get(service.ID) === 'failing';
       if (fault && (await this.excuses?.(fault, wasFailing))) this.#excused.set(service.ID, fault);
     }

@@ -8,21 +8,21 @@ import { offerRollback } from '../../rules/updates/rollback-advice';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import type { Outage } from '../connections/logs/outages';
-import type { ReportedFinding } from './report';
+import type { ExaminedProblem } from './report';
 
-/** `findings` has one for each cause of broken connections. */
+/** `problems` has one for each cause of broken connections. */
 export function joinOutages(
-  findings: readonly ReportedFinding[],
+  problems: readonly ExaminedProblem[],
   outageOf: (connection: TriedConnection) => Outage | undefined,
-): ReportedFinding[] {
-  const listOutages = ({ connections = [] }: ReportedFinding) => connections.flatMap((one) => outageOf(one) ?? []);
-  const ofRoutes = findings.filter((finding) => listOutages(finding).length > 0);
-  const others = new Set(findings.filter((finding) => !ofRoutes.includes(finding)));
+): ExaminedProblem[] {
+  const listOutages = ({ connections = [] }: ExaminedProblem) => connections.flatMap((one) => outageOf(one) ?? []);
+  const ofRoutes = problems.filter((problem) => listOutages(problem).length > 0);
+  const others = new Set(problems.filter((problem) => !ofRoutes.includes(problem)));
 
   // Routes fail for one cause if the deepest error behind them is the same.
-  const byCause = groupBy(ofRoutes, (finding) => {
-    const [deepest] = listOutages(finding)[0]?.evidence ?? [];
-    return deepest && isUnexplained(finding) ? english(deepest) : finding;
+  const byCause = groupBy(ofRoutes, (problem) => {
+    const [deepest] = listOutages(problem)[0]?.evidence ?? [];
+    return deepest && isUnexplained(problem) ? english(deepest) : problem;
   });
 
   const joined = [...byCause.values()].flatMap((routes) => {
@@ -37,14 +37,14 @@ export function joinOutages(
 }
 
 /** True if only the access log shows that a route fails. */
-const isUnexplained = ({ connections }: ReportedFinding): boolean => connections?.[0]?.code === errorResponses.code;
+const isUnexplained = ({ connections }: ExaminedProblem): boolean => connections?.[0]?.code === errorResponses.code;
 
 /** `causes` are the broken connections of the services behind the routes. */
 function describeOutages(
-  routes: readonly ReportedFinding[],
-  causes: readonly ReportedFinding[],
+  routes: readonly ExaminedProblem[],
+  causes: readonly ExaminedProblem[],
   outages: readonly Outage[],
-): ReportedFinding | undefined {
+): ExaminedProblem | undefined {
   const [first, ...more] = routes;
   if (!first) return undefined;
 
@@ -75,7 +75,7 @@ function describeOutages(
 }
 
 /** The deepest error decides the next step, unless it is about a connection whose fix is known. */
-function adviseOn(route: ReportedFinding, causes: readonly ReportedFinding[], [outage]: readonly Outage[]): Advice {
+function adviseOn(route: ExaminedProblem, causes: readonly ExaminedProblem[], [outage]: readonly Outage[]): Advice {
   if (!isUnexplained(route)) return route;
 
   const culprit = outage?.culprit;

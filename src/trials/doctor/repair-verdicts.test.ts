@@ -5,7 +5,7 @@ import { readObservation } from '../../diagnosis';
 import type { ServiceOptions } from '../../diagnosis/testing/swarm';
 import { testSwarm } from '../../diagnosis/testing/swarm';
 import { english, say } from '../../formats/message';
-import { theSwarm } from '../../observation/finding';
+import { theSwarm } from '../../observation/swarm-problem';
 import type { TaskStep } from '../../problems/fix';
 import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
 import { leaderProfile, withTriedRepairs } from './try-repairs';
@@ -32,7 +32,7 @@ async function verdictOn(cluster: Observation, step: TaskStep): Promise<string |
     repair,
   };
 
-  const [tried] = await withTriedRepairs({ cluster, host, findings: [finding] });
+  const [tried] = await withTriedRepairs({ cluster, host, problems: [finding] });
   return tried && (tried.command ?? english(tried.fix));
 }
 

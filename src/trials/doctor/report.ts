@@ -7,10 +7,10 @@ import { runReportRules } from '../../diagnosis/run-rules';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { orInEditor, say } from '../../formats/message';
-import type { Unchecked } from '../../observation/finding';
-import { bySeverity, shortList, standingLimit, theSwarm, verbatim } from '../../observation/finding';
 import { attachmentsOf, byID, stackOf } from '../../observation/observation';
 import { probeLabel } from '../../observation/probed';
+import type { Unchecked } from '../../observation/swarm-problem';
+import { bySeverity, shortList, standingLimit, theSwarm, verbatim } from '../../observation/swarm-problem';
 import type { Problem } from '../../problems/problem';
 import { codesMeantBy } from '../../rules/codes';
 import type { ExaminedSwarm, ReportScope } from '../../rules/in-swarm';
@@ -21,7 +21,7 @@ import { describeWhatIfFailed } from '../../rules/unchecked/what-if-failed';
 import type { ClusterView } from '../../stack/checks';
 import type { OpenedProject } from '../../stack/project/open';
 import type { AnalysisRequest } from '../analysis/analysis';
-import { failuresByService, mergeRunningMistakes } from '../analysis/merge-running';
+import { failuresByService, mergeSpecProblems } from '../analysis/merge-running';
 import { readSilences } from '../analysis/project-silences';
 import { checkRunningSpecs, runningStacks } from '../analysis/running';
 import type { TriedConnection } from '../connections/connection';
@@ -33,14 +33,14 @@ import { findEdgeProxies, readDeclaredWaits } from './report-scope';
 import { describeCertificates } from './sites';
 import type { PowerLoss, WhatIf } from './what-if';
 
-/** A finding with its parts, each of which a comment in a stack file can silence. */
-export interface ReportedFinding extends SwarmProblem {
+/** A problem with its parts, each of which a comment in a stack file can silence. */
+export interface ExaminedProblem extends SwarmProblem {
   readonly connections?: readonly TriedConnection[];
 }
 
-/** What the doctor has found out about a swarm. `findings` is its one list of problems, and `trials/report` draws it. */
+/** What the doctor has found out about a swarm. `problems` is its one list of problems, and `trials/report` draws it. */
 export interface Examination extends Diagnosis {
-  readonly findings: readonly ReportedFinding[];
+  readonly problems: readonly ExaminedProblem[];
   /** The numbers of objects that were examined; absent when one of the lists couldn't be read. */
   readonly examined?: { readonly nodes: number; readonly services: number; readonly networks: number } | undefined;
   /** True if the connections and the logs couldn't be examined. */
@@ -96,11 +96,11 @@ export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Conn
   }
   const diagnosis = diagnose(swarm, stackServiceFilter(stack));
   const unchecked = [...diagnosis.unchecked, ...listOpenQuestions(swarm, stack, connections)];
-  let mistakes: Problem[] = [];
+  let specProblems: Problem[] = [];
   let awaitedBy: ReportScope['awaitedBy'];
   try {
     const stacks = services && networks ? runningStacks(swarm, services) : [];
-    mistakes = checkRunningSpecs(swarm, stacks);
+    specProblems = checkRunningSpecs(swarm, stacks);
     if (stacks.length > 0) awaitedBy = readDeclaredWaits(swarm, stacks);
   } catch (error) {
     // A spec that no stack file can express must not abort the diagnosis.
@@ -125,12 +125,12 @@ export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Conn
       ),
     ),
   );
-  const findings = runReportRules(diagnosis.findings, swarm, {
+  const problems = runReportRules(diagnosis.problems, swarm, {
     services: services ?? [],
     tried,
     errors: connections.errors,
     proxies: findEdgeProxies(swarm),
-    failures: failuresByService(diagnosis.findings),
+    failures: failuresByService(diagnosis.problems),
     awaitedBy,
   });
   const examined = nodes &&
@@ -138,9 +138,9 @@ export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Conn
     networks &&
     tasks && { nodes: nodes.length, services: services.length, networks: networks.length };
   return {
-    findings: mergeRunningMistakes(
-      withBrokenConnections(findings, connections, swarm),
-      mistakes,
+    problems: mergeSpecProblems(
+      withBrokenConnections(problems, connections, swarm),
+      specProblems,
       tried,
       swarm.services ?? [],
     ).sort(bySeverity),
@@ -177,7 +177,7 @@ function unreadOnManager({ onManager, services: all }: ExaminedSwarm, services: 
   return onManager.unread.filter(({ owner }) => isNear(byID(all, owner))).map(({ why }) => why);
 }
 
-/** Leaves out the findings with these codes, in any tool's spelling, and says how many they were. */
+/** Leaves out the problems with these codes, in any tool's spelling, and says how many they were. */
 export function withoutIgnored(
   report: Examination,
   spellings: readonly string[],
@@ -187,15 +187,15 @@ export function withoutIgnored(
   const isIgnored = ({ code, otherCodes = [], severity }: SwarmProblem) =>
     [code, ...otherCodes].some((own) => codes.has(own)) && !(keepsErrors && severity === 'error');
 
-  return hideFindings(report, isIgnored, (count) => say('Number of problems that --ignore hides: {0}.', count));
+  return hideProblems(report, isIgnored, (count) => say('Number of problems that --ignore hides: {0}.', count));
 }
 
 export async function dropSilenced(
   report: Examination,
-  isSilenced: (finding: ReportedFinding) => Promise<boolean>,
+  isSilenced: (problem: ExaminedProblem) => Promise<boolean>,
 ): Promise<Examination> {
-  const silenced = await Promise.all(report.findings.map(isSilenced));
-  return hideFindings(
+  const silenced = await Promise.all(report.problems.map(isSilenced));
+  return hideProblems(
     report,
     (_, index) => silenced[index] === true,
     (count) => say('Number of problems that the project silences: {0}.', count),
@@ -209,14 +209,14 @@ export const silenceReport = async (
   request: AnalysisRequest,
 ): Promise<Examination> => dropSilenced(report, await readSilences(opened, request));
 
-export function hideFindings(
+export function hideProblems(
   report: Examination,
-  isHidden: (finding: SwarmProblem, index: number) => boolean,
+  isHidden: (problem: SwarmProblem, index: number) => boolean,
   describe: (count: number) => Message,
 ): Examination {
-  const findings = report.findings.filter((finding, index) => !isHidden(finding, index));
-  const count = report.findings.length - findings.length;
-  return count === 0 ? report : { ...report, findings, unchecked: [...report.unchecked, describe(count)] };
+  const problems = report.problems.filter((problem, index) => !isHidden(problem, index));
+  const count = report.problems.length - problems.length;
+  return count === 0 ? report : { ...report, problems, unchecked: [...report.unchecked, describe(count)] };
 }
 
 /** Builds the doctor's report for a file from `swarmscope snapshot`. */
@@ -246,7 +246,7 @@ export function reportOfSnapshot(
     connections,
   );
   // Without the task history, a one-shot service and a crashing service look alike.
-  const unknown = report.findings.filter(({ code }) => lacksHistory && code === tasksMissing.code);
+  const unknown = report.problems.filter(({ code }) => lacksHistory && code === tasksMissing.code);
   const open = [
     ...(unknown.length > 0
       ? [
@@ -265,7 +265,7 @@ export function reportOfSnapshot(
   ];
   return {
     ...report,
-    findings: report.findings.filter((finding) => !unknown.includes(finding)),
+    problems: report.problems.filter((problem) => !unknown.includes(problem)),
     unchecked: [...open, ...report.unchecked],
   };
 }
@@ -279,10 +279,10 @@ export const withWhatIf = (report: Examination, { losses, unchecked }: WhatIf): 
   unchecked: replaced(report, powerLoss, unchecked),
 });
 
-export const withProbe = (report: Examination, { matrix, findings, unchecked }: ProbeResult): Examination => ({
+export const withProbe = (report: Examination, { matrix, problems, unchecked }: ProbeResult): Examination => ({
   ...report,
   probe: matrix,
-  findings: mergeByCause([...report.findings, ...findings]),
+  problems: mergeByCause([...report.problems, ...problems]),
   unchecked: replaced(report, traffic, unchecked),
 });
 
@@ -294,5 +294,5 @@ export function withFailure(report: Examination, test: 'probe' | 'what-if', erro
     subject: theSwarm,
     evidence: [verbatim(shownText((error as Error).message))],
   } as const;
-  return { ...report, findings: mergeByCause([...report.findings, failure]) };
+  return { ...report, problems: mergeByCause([...report.problems, failure]) };
 }

@@ -21,7 +21,7 @@ it.each([
   await swarm.client.configs.create({ Name: 'main', Data: btoa(settings) });
   await take(swarm, [deploy('edge', { services: { proxy }, configs: { main: { external: true } } }), 40]);
 
-  expect(troubles(reportOf(await readForReport(swarm.client)).findings)).toEqual(expected);
+  expect(troubles(reportOf(await readForReport(swarm.client)).problems)).toEqual(expected);
 });
 
 it('prints the standing limits in one line, and keeps their sentences in JSON', () => {

@@ -12,7 +12,7 @@ import { fullReport, readForReport } from './examine';
 
 const reportOn = async ({ client }: Pick<TestSwarm, 'client'>) =>
   fullReport({ swarm: await readForReport(client), host });
-const foundIn = async (swarm: Pick<TestSwarm, 'client'>) => troubles((await reportOn(swarm)).findings);
+const foundIn = async (swarm: Pick<TestSwarm, 'client'>) => troubles((await reportOn(swarm)).problems);
 
 it('reports all routes of a proxy that the engine refuses as one problem, in colour if asked', async () => {
   const swarm = await swarmWithShell();
@@ -34,7 +34,7 @@ it('reports all routes of a proxy that the engine refuses as one problem, in col
   await take(swarm, [deploy('s', { services: { gate, a: site('a'), b: site('b'), c: site('c') } }), 60]);
 
   const report = await reportOn(swarm);
-  expect(troubles(report.findings)).toEqual([
+  expect(troubles(report.problems)).toEqual([
     expect.stringMatching(
       /^warning broken-connection s_gate: 3 connections fail.*Affects: Route . → s_.; Route . → s_.; Route/,
     ),
@@ -80,7 +80,7 @@ it.each([
     const seen = await readObservation(swarm.client);
     const revive = (task: Task): Task =>
       task.DesiredState === 'running' ? task : { ...task, DesiredState, Status: { ...task.Status, State: 'running' } };
-    expect(troubles(diagnose({ ...seen, tasks: seen.tasks?.map(revive) }).findings).join()).toMatch(text);
+    expect(troubles(diagnose({ ...seen, tasks: seen.tasks?.map(revive) }).problems).join()).toMatch(text);
   },
 );
 

@@ -1,12 +1,12 @@
 // The parts of a report that the terminal, Markdown and the editor show alike.
 
-import type { Cell } from '../../diagnosis/probe/findings';
 import type { Matrix } from '../../diagnosis/probe/probe';
+import type { Cell } from '../../diagnosis/probe/problems';
 import type { BalancerOutcome } from '../../diagnosis/probe/script';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { shortList, verbatim } from '../../observation/finding';
 import { joinSentences } from '../../observation/fixes';
+import { shortList, verbatim } from '../../observation/swarm-problem';
 import { stops } from '../../problems/judgement';
 import { unlessShared } from '../../rules/data/separation';
 import type { JudgedSwarm } from './judged';

@@ -2,10 +2,10 @@
 
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { SwarmProblem, Unchecked } from '../../observation/finding';
-import { shortList, standingLimit } from '../../observation/finding';
 import type { Observation } from '../../observation/observation';
 import { findLastSpell } from '../../observation/spells';
+import type { SwarmProblem, Unchecked } from '../../observation/swarm-problem';
+import { shortList, standingLimit } from '../../observation/swarm-problem';
 import type { Site } from '../../rules/routes/site-failed';
 import {
   findFailingSites,

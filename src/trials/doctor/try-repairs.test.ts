@@ -8,8 +8,8 @@ import { fullReport, readForReport } from './examine';
 const reserving = (MemoryBytes: number) => ({ Resources: { Reservations: { MemoryBytes } } });
 
 async function findingOf({ client }: TestSwarm, code: string): Promise<string | undefined> {
-  const { findings } = await fullReport({ swarm: await readForReport(client), host });
-  return troubles(findings).find((text) => text.includes(` ${code} `));
+  const { problems } = await fullReport({ swarm: await readForReport(client), host });
+  return troubles(problems).find((text) => text.includes(` ${code} `));
 }
 
 /** Starts a database on swarm-2, and lets `leave` drive it to another node. */

@@ -34,13 +34,13 @@ type Verdict = 'helps' | 'untried' | { readonly reason: Message; readonly eviden
 
 /** Withdraws each command after which the service doesn't run in a copy, and says what is in the way instead. */
 export async function withTriedRepairs<Found extends SwarmProblem>({
-  findings,
+  problems,
   ...options
-}: RepairOptions & { readonly findings: readonly Found[] }): Promise<Found[]> {
+}: RepairOptions & { readonly problems: readonly Found[] }): Promise<Found[]> {
   const result: Found[] = [];
   let count = 0;
 
-  for (const finding of findings) {
+  for (const finding of problems) {
     const { repair } = finding;
     if (!repair) {
       result.push(finding);
@@ -169,7 +169,7 @@ async function verdictOn(trial: TrialCluster, service: Service, signal: AbortSig
   const [{ state } = {}] = await statesOf(trial, isOwn);
   if (!state) return 'untried';
 
-  const obstacle = state.findings.find(({ severity, code }) => severity === 'error' || code === runsNowhere.code);
+  const obstacle = state.problems.find(({ severity, code }) => severity === 'error' || code === runsNowhere.code);
   if (obstacle) return { reason: obstacle.reason, evidence: obstacle.evidence.slice(0, 1) };
   return state.running + state.completed > 0 || state.wanted === 0 ? 'helps' : 'untried';
 }

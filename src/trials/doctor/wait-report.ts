@@ -8,10 +8,10 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
 import { hasHealthCheck, oneShotLabel } from '../../observation/ends';
-import { aboutService, shortList, verbatim } from '../../observation/finding';
 import { isRunning, tasksByService, timeInState } from '../../observation/observation';
 import { dependenciesFirst } from '../../observation/order';
 import { peersUsedBy } from '../../observation/peers';
+import { aboutService, shortList, verbatim } from '../../observation/swarm-problem';
 import { rolledBack } from '../../rules/updates/rolled-back';
 import { describeWaitTimeout } from '../../rules/updates/wait-timeout';
 import type { KnownFaults } from './known-faults';
@@ -26,7 +26,7 @@ export interface WaitResult {
   readonly took: number;
   /** The error of the last poll, if it failed. */
   readonly problem: string | undefined;
-  /** The findings by service ID, with more evidence than a poll collects. */
+  /** The problems by service ID, with more evidence than a poll collects. */
   readonly explained: ReadonlyMap<string, readonly ServiceProblem[]>;
   readonly faults: KnownFaults;
   /** The hint about one-shot services, unless the user has seen it already. */
@@ -52,21 +52,23 @@ export function reportOfWait({
 }: WaitResult): Examination {
   const { services, outcome } = verdict;
   const failures = new Map(verdict.failures.map((failure) => [failure.service, failure]));
-  const used = new Set(verdict.failures.flatMap(({ service, finding }) => peersUsedBy(service, finding.task, swarm)));
+  const used = new Set(
+    verdict.failures.flatMap((failure) => peersUsedBy(failure.service, failure.problem.task, swarm)),
+  );
   const isDeadDependency = ({ service, state }: WatchedService) => state.kind === 'sick' && used.has(service);
 
-  const findings = services.flatMap((entry): SwarmProblem[] => {
+  const problems = services.flatMap((entry): SwarmProblem[] => {
     const { service, state } = entry;
-    const explain = (finding: ServiceProblem) =>
-      explained.get(service.ID)?.find(({ code }) => code === finding.code) ?? finding;
+    const explain = (found: ServiceProblem) =>
+      explained.get(service.ID)?.find(({ code }) => code === found.code) ?? found;
     const failure = failures.get(service);
-    if (failure) return [failed(explain(failure.finding), failure)];
-    const troubles = state.findings.filter(({ severity }) => severity !== 'note').map(explain);
+    if (failure) return [failed(explain(failure.problem), failure)];
+    const troubles = state.problems.filter(({ severity }) => severity !== 'note').map(explain);
     if (state.kind === 'well' || outcome === 'well')
-      return troubles.slice(0, 1).map((finding) => ({ ...finding, severity: 'warning' }));
+      return troubles.slice(0, 1).map((trouble) => ({ ...trouble, severity: 'warning' }));
     if (outcome && !isDeadDependency(entry)) return [];
 
-    const [cause] = state.findings;
+    const [cause] = state.problems;
     if (cause && state.kind !== 'changing') return [{ ...explain(entry.pause ?? cause), severity: 'error' }];
     return [unfinished(entry, troubles)];
   });
@@ -74,7 +76,7 @@ export function reportOfWait({
   const open = services.filter(
     (entry) => entry.state.kind !== 'well' && !failures.has(entry.service) && !isDeadDependency(entry),
   );
-  const excused = shortList(faults.findings.map(({ subject }) => subject.name));
+  const excused = shortList(faults.problems.map(({ subject }) => subject.name));
   const basis = outcome === 'well' ? basisOf(services, swarm) : undefined;
   return {
     wait: {
@@ -84,7 +86,7 @@ export function reportOfWait({
       excused,
       basis,
     },
-    findings: [...mergeByCause(dependenciesFirst(findings, swarm)), ...faults.findings].map(faults.explain),
+    problems: [...mergeByCause(dependenciesFirst(problems, swarm)), ...faults.problems].map(faults.explain),
     unchecked: [
       ...(problem === undefined
         ? []
@@ -97,7 +99,7 @@ export function reportOfWait({
   };
 }
 
-function failed(finding: ServiceProblem, { grace }: Failure): SwarmProblem {
+function failed(problem: ServiceProblem, { grace }: Failure): SwarmProblem {
   const limit =
     grace === undefined
       ? []
@@ -107,7 +109,7 @@ function failed(finding: ServiceProblem, { grace }: Failure): SwarmProblem {
             durationOf(grace),
           ),
         ];
-  return { ...finding, severity: 'error', evidence: [...finding.evidence, ...limit] };
+  return { ...problem, severity: 'error', evidence: [...problem.evidence, ...limit] };
 }
 
 /** Names the services whose lifetime (one-shot or permanent) the wait has to guess, and the label that decides it. */
@@ -168,8 +170,8 @@ function basisOf(services: readonly WatchedService[], swarm: Observation): Messa
 }
 
 /** Formats a service's progress, such as "2/3, starting". */
-export function progressOf({ kind, running, completed, wanted, reason, findings }: WatchedService['state']): Message {
-  const warning = findings.find(({ code, severity }) => severity !== 'note' || code === rolledBack.code)?.reason;
+export function progressOf({ kind, running, completed, wanted, reason, problems }: WatchedService['state']): Message {
+  const warning = problems.find(({ code, severity }) => severity !== 'note' || code === rolledBack.code)?.reason;
   const word = kind === 'well' ? (warning ?? (completed > 0 ? say('completed') : say('well'))) : reason!;
   return say('{0}/{1}, {2}', running + completed, wanted, [word]);
 }

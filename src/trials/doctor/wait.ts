@@ -56,7 +56,7 @@ export interface StackWaitOptions extends WaitLimits {
   /** Receives one message when the wait first has to guess whether services run once. Without it, the report has it. */
   readonly hint?: (text: Message) => void;
   /** Receives each service's first crash as soon as it is seen, with the line of its log. */
-  readonly crash?: (finding: SwarmProblem) => void;
+  readonly crash?: (problem: SwarmProblem) => void;
   /** With timers for a copy, the wait examines a steady stack, and tries the fixes that it suggests. */
   readonly host?: HostTimers;
   readonly excuses?: Excuse;
@@ -178,9 +178,9 @@ export async function waitForStack(
   const sites = listSites();
   if (!host) return completeWait(report, sites);
 
-  const findings = await withTriedRepairs({ findings: report.findings, cluster: whole ?? {}, host });
+  const problems = await withTriedRepairs({ problems: report.problems, cluster: whole ?? {}, host });
   if (problem === undefined) look ??= await examineStack(client, stack, host, { sites: listSites(), firstSeen });
-  return completeWait({ ...report, findings }, sites, look);
+  return completeWait({ ...report, problems }, sites, look);
 }
 
 const isVisited = (service: Service): boolean => hasRouteLabels(service) || publishesPorts(service);
@@ -191,23 +191,23 @@ async function reportCrashes(
   { services, outcome }: Verdict,
   swarm: Observation,
   seen: Set<string>,
-  report: (finding: SwarmProblem) => void,
+  report: (problem: SwarmProblem) => void,
 ): Promise<void> {
   // The report itself follows at once.
   if (outcome) return;
 
   const crashes = services.flatMap(({ service, state }) => {
-    const finding = state.findings.find((own) => isCrash(own) && own.severity !== 'note');
-    return finding && !seen.has(service.ID) ? [finding] : [];
+    const problem = state.problems.find((own) => isCrash(own) && own.severity !== 'note');
+    return problem && !seen.has(service.ID) ? [problem] : [];
   });
   for (const { subject } of crashes) seen.add(subject.id);
 
   const reader = new LogReader(client);
-  await forEachConcurrently(crashes.slice(0, maxExplained), async (finding) => {
-    const task = byID(swarm.tasks, finding.task);
+  await forEachConcurrently(crashes.slice(0, maxExplained), async (problem) => {
+    const task = byID(swarm.tasks, problem.task);
     const line =
       task && quoteErrorLine(await readEndOfLog(reader, task, swarm, delays.log).catch(() => []), task, swarm);
-    report({ ...finding, evidence: line ? [say('Log: {0}', line)] : finding.evidence });
+    report({ ...problem, evidence: line ? [say('Log: {0}', line)] : problem.evidence });
   });
 }
 
@@ -233,13 +233,13 @@ async function pollStack(client: EngineClient, stack: string) {
 type Causes = Pick<WaitResult, 'explained'> & { readonly whole?: Observation };
 const noCauses: Causes = { explained: new Map() };
 
-/** Reads the whole swarm once, and returns the troubled services' findings with logs and causes outside the stack, by ID. */
+/** Reads the whole swarm once, and returns the troubled services' problems with logs and causes outside the stack, by ID. */
 async function readCauses(
   client: EngineClient,
   { services, failures }: Verdict,
   earlier: Observation,
 ): Promise<Causes> {
-  const troubled = services.filter(({ state }) => state.findings.some(({ severity }) => severity !== 'note'));
+  const troubled = services.filter(({ state }) => state.problems.some(({ severity }) => severity !== 'note'));
   const ids = new Set([...new Set([...failures, ...troubled].map(({ service }) => service.ID))].slice(0, maxExplained));
   if (ids.size === 0) return noCauses;
   const swarm = await withTimeout(times.explanation, (signal) =>
@@ -248,7 +248,7 @@ async function readCauses(
   if (!swarm?.tasks) return noCauses;
 
   const listed = [...ids].flatMap((id) => byID(swarm.services, id) ?? []);
-  const findingsOf = (service: Service) =>
-    stateOf(service, tasksByService(swarm).get(service.ID) ?? [], swarm).findings;
-  return { explained: new Map(listed.map((service) => [service.ID, findingsOf(service)])), whole: swarm };
+  const problemsOf = (service: Service) =>
+    stateOf(service, tasksByService(swarm).get(service.ID) ?? [], swarm).problems;
+  return { explained: new Map(listed.map((service) => [service.ID, problemsOf(service)])), whole: swarm };
 }

@@ -35,7 +35,7 @@ it('what-if keeps a client down with its database, and a task without restarts d
   ]);
   expect(second?.clients).toEqual([{ service: 's_front', seconds: null, needs: ['s_api'] }]);
   expect(third?.clients).toBeUndefined();
-  expect(doctorText({ findings: [], unchecked: [], whatIf: losses })).toContain('s_once is down until you restart it');
+  expect(doctorText({ problems: [], unchecked: [], whatIf: losses })).toContain('s_once is down until you restart it');
 });
 
 it('an outage passes through a circle of clients, but not through a broken connection or a name with a second server', () => {

@@ -4,10 +4,10 @@ import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
-import { hostnameOf, shortList } from '../../observation/finding';
 import { byID, isDown, isGlobal, isJob, isRunning } from '../../observation/observation';
 import { quorumOf } from '../../observation/quorum';
 import { isLive } from '../../observation/slots';
+import { hostnameOf, shortList } from '../../observation/swarm-problem';
 import type { DataProblem, Succession } from '../../rules/data/left-data';
 import { findLeftData } from '../../rules/data/left-data';
 import { imageMissing } from '../../rules/images/image-missing';
@@ -182,7 +182,7 @@ async function powerOff(
     if (kept.length === 0) down.push({ service: name, seconds, ...(neverReturns && { neverReturns }) });
 
     const isShort = state.kind === 'sick' || live.filter(isRunning).length < stopped.length + kept.length;
-    const finding = isShort ? state.findings.find(({ severity }) => severity !== 'note') : undefined;
+    const finding = isShort ? state.problems.find(({ severity }) => severity !== 'note') : undefined;
     const mayLackImage = isReal && (!finding || finding.code === imageMissing.code);
     const image = mayLackImage && localImageOf(stopped[0]!, cluster);
 

@@ -9,13 +9,17 @@ import { codesMeantBy } from '../../rules/codes';
  * True if the values accept a problem for each of its services, or all the `mistakes` that cause it. Data that a move
  * leaves behind is a new loss, whatever the user thinks of the standing risk.
  */
-export function isAccepted(problem: Problem, values: readonly string[], mistakes: readonly Problem[] = []): boolean {
+export function isAccepted(
+  problem: Problem,
+  values: readonly string[],
+  fileProblems: readonly Problem[] = [],
+): boolean {
   const isNamed = (codes: readonly string[]) =>
     subjectsOf(problem).every((subject) => values.some((value) => names(value, codes, problem, subject)));
 
   if (problem.kind === 'refusal') return false;
   if (isNamed(codesOf(problem))) return true;
-  return problem.kind !== 'data' && mistakes.length > 0 && mistakes.every(({ code }) => isNamed([code]));
+  return problem.kind !== 'data' && fileProblems.length > 0 && fileProblems.every(({ code }) => isNamed([code]));
 }
 
 /** Returns the values that match no problem which a gate could stop. */
@@ -24,8 +28,8 @@ export function idleAcceptances(judgements: readonly Judgement[], values: readon
     ({ problem, age, isListed }) =>
       isListed && age !== 'old' && problem.severity !== 'note' && problem.kind !== 'refusal',
   );
-  const matches = (value: string, { problem, mistakes = [] }: Judgement) => {
-    const codes = [problem, ...(problem.kind === 'data' ? [] : mistakes)].flatMap(codesOf);
+  const matches = (value: string, { problem, fileProblems = [] }: Judgement) => {
+    const codes = [problem, ...(problem.kind === 'data' ? [] : fileProblems)].flatMap(codesOf);
     return subjectsOf(problem).some((subject) => names(value, codes, problem, subject));
   };
 

@@ -5,8 +5,8 @@ import type { Problem } from '../../problems/problem';
 import { nodeSettings } from '../../rules/unchecked/node-settings';
 import { programSettings } from '../../rules/unchecked/program-settings';
 import { revertedChange } from '../../rules/updates/reverted-change';
-import type { FileProblem } from '../../stack/checks/diagnostic';
-import { isFileProblem } from '../../stack/checks/diagnostic';
+import type { FileProblem } from '../../stack/checks/file-problem';
+import { isFileProblem } from '../../stack/checks/file-problem';
 import type { FieldChange } from '../../stack/compare/compare-stack';
 import { isNewlyBroken } from '../connections/words';
 import { isBrokenConnection } from '../plan/connection-problem';
@@ -31,8 +31,8 @@ const isMereEffect = ({ kind, severity, code }: Problem): boolean =>
   kind === 'data' || (kind !== 'file' && severity === 'note' && code !== revertedChange.code);
 
 /** True if the deployment changes the setting of a mistake, or if Docker can't have deployed such a file. */
-function isBroughtIn(mistake: FileProblem, plan: Plan): boolean {
-  const { services, setting = [], isRefusal } = mistake;
+function isBroughtIn(fileProblem: FileProblem, plan: Plan): boolean {
+  const { services, setting = [], isRefusal } = fileProblem;
   const { change, fields = [] } = plan.services?.find(({ service }) => services.includes(service)) ?? {};
   if (isRefusal || change === 'create') return true;
 

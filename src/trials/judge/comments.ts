@@ -11,7 +11,7 @@ import { shortName } from '../../stack/convert/namespace';
 import { acceptanceOf, isAccepted } from './acceptance';
 import type { Facts } from './facts';
 
-type Harm = Pick<Judgement, 'problem' | 'level' | 'mistakes'>;
+type Harm = Pick<Judgement, 'problem' | 'level' | 'fileProblems'>;
 
 /** Returns the comment that would accept a harm, if one can. */
 export function writeAcceptingComment(harm: Harm, facts: Facts): string | undefined {
@@ -26,11 +26,11 @@ export function findAcceptingComment(harm: Harm, facts: Facts): FileLine | undef
   const { comments = [], earlier } = facts;
   if (comments.length === 0 || !isAcceptable(harm, facts)) return undefined;
 
-  const { problem, mistakes } = harm;
+  const { problem, fileProblems } = harm;
   const harmed = nameHarmed(problem);
   const accepts = ({ words: [list = '', what] }: AcceptingComment) => {
     const values = list.split(',').filter((value) => value.includes(':'));
-    return isAccepted(problem, values, mistakes) && (harmed === undefined || what === harmed);
+    return isAccepted(problem, values, fileProblems) && (harmed === undefined || what === harmed);
   };
 
   const { added } = matchItems(earlier?.comments ?? [], comments, [({ words }) => words.join(' ')]);

@@ -16,7 +16,7 @@ import { gateAt } from './testing/asking';
 const message = say('{0}', 'It is wrong.');
 const plan = { ...emptyFacts('shop'), services: [service('shop_db', 'replace')] };
 const ofDb = { stack: 'shop', services: ['shop_db'] };
-const mistake = (code: string, more: Partial<Problem> = {}) => flaw(code, { ...ofDb, message, ...more });
+const fileProblem = (code: string, more: Partial<Problem> = {}) => flaw(code, { ...ofDb, message, ...more });
 const crash = (more: Partial<Problem> = {}): Problem => ({
   ...failure('shop_db'),
   stack: 'shop',
@@ -47,9 +47,9 @@ it.each<[Problem['severity'], string, Gate['failOn'][]]>([
 it('gives a reason exactly if a problem doesn’t stop, and leaves the problem as it is', () => {
   const problems = [
     crash(),
-    mistake('local-data', { severity: 'warning' }),
-    mistake('bad-image'),
-    mistake('job', { severity: 'note' }),
+    fileProblem('local-data', { severity: 'warning' }),
+    fileProblem('bad-image'),
+    fileProblem('job', { severity: 'note' }),
   ];
   const judged = judge(problems.map(Object.freeze) as Problem[], { plan, gate: gateAt('harm', 'bad-image') });
 
@@ -63,23 +63,23 @@ it('gives a reason exactly if a problem doesn’t stop, and leaves the problem a
 });
 
 it('sorts the worst level first', () => {
-  const judged = judge([mistake('job', { severity: 'warning' }), mistake('bad-image'), crash()], { plan });
+  const judged = judge([fileProblem('job', { severity: 'warning' }), fileProblem('bad-image'), crash()], { plan });
   expect(worstLevelFirst(judged).map(({ level }) => level)).toEqual(['failure', 'harm', undefined]);
 });
 
 describe('an exception', () => {
-  const error = mistake('bad-image');
-  const text = mistake('ignored-key', { severity: 'error' });
+  const error = fileProblem('bad-image');
+  const text = fileProblem('ignored-key', { severity: 'error' });
   const mayMove = leftData({ ...ofDb, services: ['shop_db'], isCertain: false });
   const stuck = crash({ code: 'update-stuck' });
-  const deadlock = mistake('update-deadlock', { severity: 'warning' });
+  const deadlock = fileProblem('update-deadlock', { severity: 'warning' });
   const refusal = refusalProblem('No.');
 
   it.each<[string, Problem, Facts, string | undefined, string | undefined]>([
     ['none', error, {}, undefined, 'failure'],
     ['a trial', error, { plan }, 'only-in-files', 'harm'],
     ['an unsure file', error, { plan, isUnsure: true }, 'unsure', 'doubt'],
-    ['advice in an unsure file', mistake('job', { severity: 'warning' }), { isUnsure: true }, undefined, undefined],
+    ['advice in an unsure file', fileProblem('job', { severity: 'warning' }), { isUnsure: true }, undefined, undefined],
     ['a comment', error, { silenced: new Set([error]), isUnsure: true }, 'silenced', undefined],
     ['the base', error, { earlier: side('base', []) }, 'in-base', undefined],
     ['the swarm', error, { plan, earlier: side('swarm', []) }, 'in-swarm', undefined],
@@ -123,7 +123,7 @@ describe('an exception', () => {
 });
 
 describe('a mistake in the files', () => {
-  const check = mistake('bad-health-check');
+  const check = fileProblem('bad-health-check');
   const unhealthy = crash({ symptom: 'unhealthy' });
   const facts = (...accept: string[]) => ({ plan, gate: gateAt('harm', ...accept) });
 
@@ -139,7 +139,7 @@ describe('a mistake in the files', () => {
   });
 
   it('explains an exit only if the program has said so', () => {
-    const exit = (line: string) => [crash({ evidence: [say('{0}', line)] }), mistake('moved-data')];
+    const exit = (line: string) => [crash({ evidence: [say('{0}', line)] }), fileProblem('moved-data')];
     expect(outcomes(exit('there appears to be PostgreSQL data in:'), facts('moved-data'))).toEqual([
       'accepted',
       'passes',
@@ -153,13 +153,17 @@ describe('a mistake in the files', () => {
   });
 
   it('shares a failure with another one only if both are accepted', () => {
-    const problems = [crash({ symptom: 'no-node' }), mistake('impossible-constraint'), mistake('too-many-replicas')];
+    const problems = [
+      crash({ symptom: 'no-node' }),
+      fileProblem('impossible-constraint'),
+      fileProblem('too-many-replicas'),
+    ];
     expect(outcomes(problems, facts('impossible-constraint'))[0]).toBe('stops');
     expect(outcomes(problems, facts('impossible-constraint', 'too-many-replicas'))[0]).toBe('accepted');
   });
 
   it('gives its line to the data that stays behind, but not its code', () => {
-    const problems = [leftData({ ...ofDb, services: ['shop_db'] }), mistake('local-data', { severity: 'warning' })];
+    const problems = [leftData({ ...ofDb, services: ['shop_db'] }), fileProblem('local-data', { severity: 'warning' })];
     const judged = judge(problems, facts('local-data'));
 
     expect(presentPlan(plan, judged).judgements).toMatchObject([
@@ -179,18 +183,18 @@ describe('a mistake in the files', () => {
   });
 
   it('about an unknown name is worded as a warning in a plan', () => {
-    const [shown] = presentPlan(plan, judge([mistake('unknown-name')], { plan })).judgements;
+    const [shown] = presentPlan(plan, judge([fileProblem('unknown-name')], { plan })).judgements;
     expect(`${shown?.problem.severity}: ${english(shown!.problem.message)}`).toMatch(/^warning: .*may be no problem/);
   });
 });
 
 it('a new error explains a refusal only if no old one of another kind can', () => {
   const refusal = refusalProblem('No.');
-  const added = mistake('traefik-rule');
+  const added = fileProblem('traefik-rule');
   const behind = (...old: Problem[]) =>
-    judge([refusal, added, ...old], { plan, earlier: side('base', [added]) })[0]?.mistakes;
+    judge([refusal, added, ...old], { plan, earlier: side('base', [added]) })[0]?.fileProblems;
 
-  expect([behind(), behind(mistake('refused-service'))]).toEqual([[added], undefined]);
+  expect([behind(), behind(fileProblem('refused-service'))]).toEqual([[added], undefined]);
 });
 
 it('no value accepts a refusal', () => {

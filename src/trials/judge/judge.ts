@@ -8,13 +8,13 @@ import type { Judgement } from '../../problems/judgement';
 import { levels, positionOfLevel } from '../../problems/judgement';
 import type { Problem } from '../../problems/problem';
 import { levelOf } from '../../rules/codes';
-import { isFileProblem } from '../../stack/checks/diagnostic';
+import { isFileProblem } from '../../stack/checks/file-problem';
 import { isAccepted } from './acceptance';
 import { findAge } from './age';
 import { findAcceptingComment, writeAcceptingComment } from './comments';
 import { findException } from './exceptions';
 import type { Facts } from './facts';
-import { findMistakesBehind } from './links';
+import { findFileProblemsBehind } from './links';
 
 /** A problem's judgement before the gate. `mayStop` is false if no gate could stop it. */
 type Weighed<One extends Problem = Problem> = Omit<Judgement<One>, 'outcome'> & { readonly mayStop: boolean };
@@ -22,14 +22,14 @@ type Weighed<One extends Problem = Problem> = Omit<Judgement<One>, 'outcome'> & 
 /** Takes all problems of one stack, change or swarm, and returns their judgements in the same order. */
 export function judge<One extends Problem>(problems: readonly One[], facts: Facts = {}): Judgement<One>[] {
   const weighed = problems.map((problem) => weigh(problem, facts));
-  const mistakes = weighed.filter(({ problem }) => isFileProblem(problem));
+  const fileProblems = weighed.filter(({ problem }) => isFileProblem(problem));
 
-  const links = new Map(weighed.map((one) => [one, findMistakesBehind(one, mistakes)]));
+  const links = new Map(weighed.map((one) => [one, findFileProblemsBehind(one, fileProblems)]));
   const covered = new Set([...links].flatMap(([effect, behind]) => behind.filter((one) => covers(effect, one))));
 
   return weighed.map((one) => {
     const behind = links.get(one) ?? [];
-    const linked = behind.length > 0 ? { ...one, mistakes: behind.map(({ problem }) => problem) } : one;
+    const linked = behind.length > 0 ? { ...one, fileProblems: behind.map(({ problem }) => problem) } : one;
     return covered.has(one) ? passForEffect(one) : decide(linked, facts);
   });
 }
@@ -47,16 +47,24 @@ function weigh<One extends Problem>(problem: One, facts: Facts): Weighed<One> {
 }
 
 /** An effect stands for its mistake only if a report shows it in the same way, and every gate that stops the mistake stops it. */
-function covers(effect: Weighed, mistake: Weighed): boolean {
-  if (mistake.excuse === 'silenced') return effect.excuse === 'silenced';
-  if (!effect.isListed || !mistake.isListed) return false;
+function covers(effect: Weighed, fileProblem: Weighed): boolean {
+  if (fileProblem.excuse === 'silenced') return effect.excuse === 'silenced';
+  if (!effect.isListed || !fileProblem.isListed) return false;
 
-  return !mistake.mayStop || (effect.mayStop && positionOfLevel(effect.level) <= positionOfLevel(mistake.level));
+  return (
+    !fileProblem.mayStop || (effect.mayStop && positionOfLevel(effect.level) <= positionOfLevel(fileProblem.level))
+  );
 }
 
-function passForEffect<One extends Problem>({ mayStop: _, ...mistake }: Weighed<One>): Judgement<One> {
-  const outcome = mistake.excuse === 'silenced' ? 'silenced' : 'passes';
-  return { ...mistake, outcome, excuse: 'covered', isListed: false, reason: say('Its effect is judged in its place.') };
+function passForEffect<One extends Problem>({ mayStop: _, ...fileProblem }: Weighed<One>): Judgement<One> {
+  const outcome = fileProblem.excuse === 'silenced' ? 'silenced' : 'passes';
+  return {
+    ...fileProblem,
+    outcome,
+    excuse: 'covered',
+    isListed: false,
+    reason: say('Its effect is judged in its place.'),
+  };
 }
 
 function decide<One extends Problem>({ mayStop, ...weighed }: Weighed<One>, facts: Facts): Judgement<One> {
@@ -66,7 +74,7 @@ function decide<One extends Problem>({ mayStop, ...weighed }: Weighed<One>, fact
   if (!mayStop) return { ...weighed, outcome: 'passes', reason: weighed.reason ?? say('A note stops nothing.') };
 
   const isSevere = gate.failOn === 'warning' || positionOfLevel(level) <= levels.indexOf(gate.failOn);
-  if ((isSevere || level) && isAccepted(problem, gate.accept, weighed.mistakes))
+  if ((isSevere || level) && isAccepted(problem, gate.accept, weighed.fileProblems))
     return { ...weighed, outcome: 'accepted', reason: say('--accept names it.') };
 
   const acceptedAt = isSevere || level ? findAcceptingComment(weighed, facts) : undefined;

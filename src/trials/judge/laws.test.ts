@@ -108,7 +108,7 @@ describe('with two faults', () => {
       const stoppingWith = async (texts: string[], accept: string[] = [], ignore: string[] = []) =>
         judgementsIn(await planAlone(texts, { gate: gateAt('harm', ...accept), ignore })).filter(stops);
       const codesIn = (all: Judgement[]) =>
-        all.flatMap(({ problem, mistakes = [] }) => [problem, ...mistakes]).map(({ code }) => code);
+        all.flatMap(({ problem, fileProblems = [] }) => [problem, ...fileProblems]).map(({ code }) => code);
 
       // The first fault's own problems are those that it has beside either form of the second file.
       const named = codesMeantBy(second.code);

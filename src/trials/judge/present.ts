@@ -12,8 +12,8 @@ import { doubtPlace, isDataProblem } from '../../rules/data/left-data';
 import { unknownName } from '../../rules/names/unknown-name';
 import { doubtOf } from '../../rules/on-copy';
 import { updateDeadlock } from '../../rules/updates/update-deadlock';
-import type { FileProblem } from '../../stack/checks/diagnostic';
-import { isFileProblem } from '../../stack/checks/diagnostic';
+import type { FileProblem } from '../../stack/checks/file-problem';
+import { isFileProblem } from '../../stack/checks/file-problem';
 import { isBrokenConnection, isConnectionProblem } from '../plan/connection-problem';
 import { lineOfConnection, lineOfService, lineOfSetting } from '../plan/places';
 import type { JudgedPlan, Plan } from '../plan/plan';
@@ -21,7 +21,7 @@ import { excuseServices, failingServices, hasFailure } from '../plan/verdict';
 import { describeFix, isStartError } from './links';
 
 /** Returns the mistakes in the files that `check` prints and the editor underlines. An unsure file has no errors. */
-export function presentMistakes(judgements: readonly Judgement[]): FileProblem[] {
+export function presentFileProblems(judgements: readonly Judgement[]): FileProblem[] {
   return judgements.flatMap(({ problem, excuse, isListed }) => {
     if (!isListed || !isFileProblem(problem)) return [];
     return excuse === 'unsure' ? { ...problem, severity: 'warning' } : problem;
@@ -39,10 +39,15 @@ export function presentPlan(facts: Plan, judgements: readonly Judgement[]): Judg
   const plan = dropExcusedFacts({ ...facts, judgements: ofTrial }, judgements);
 
   const works = !plan.isUntried && !hasFailure(plan);
-  const present = (mistake: Problem) => (isFileProblem(mistake) ? presentMistake(mistake, plan, works) : mistake);
+  const present = (fileProblem: Problem) =>
+    isFileProblem(fileProblem) ? presentFileProblem(fileProblem, plan, works) : fileProblem;
   return {
     ...plan,
-    judgements: ofTrial.map((one) => ({ ...one, problem: present(one.problem), mistakes: one.mistakes?.map(present) })),
+    judgements: ofTrial.map((one) => ({
+      ...one,
+      problem: present(one.problem),
+      fileProblems: one.fileProblems?.map(present),
+    })),
   };
 }
 
@@ -63,8 +68,8 @@ function dropExcusedFacts(plan: JudgedPlan, judgements: readonly Judgement[]): J
 }
 
 /** Returns the lines of a problem that a copy shows. That of its mistake is the most precise one. */
-export function findPlaces({ problem, mistakes = [] }: Judgement, plan: Plan): readonly FileLine[] | undefined {
-  const known = mistakes[0]?.places ?? problem.places;
+export function findPlaces({ problem, fileProblems = [] }: Judgement, plan: Plan): readonly FileLine[] | undefined {
+  const known = fileProblems[0]?.places ?? problem.places;
   if (known) return known;
   if (problem.kind === 'refusal') return plan.places?.stack && [plan.places.stack];
 
@@ -76,11 +81,11 @@ export function findPlaces({ problem, mistakes = [] }: Judgement, plan: Plan): r
 }
 
 function presentEffect(judgement: Judgement, plan: Plan): Problem {
-  const { problem, mistakes = [] } = judgement;
+  const { problem, fileProblems = [] } = judgement;
   if (problem.kind === 'file' || problem.kind === 'limit') return problem;
 
   const places = findPlaces(judgement, plan);
-  return { ...(retell(judgement) ?? explainWith(problem, mistakes.filter(isFileProblem))), places };
+  return { ...(retell(judgement) ?? explainWith(problem, fileProblems.filter(isFileProblem))), places };
 }
 
 /** Words a doubt without the invented nodes that its problem names. */
@@ -97,31 +102,38 @@ function retell({ problem, excuse }: Judgement): Problem | undefined {
   return { ...doubtOf(updateDeadlock, services, message), stack };
 }
 
-function explainWith(problem: Problem, mistakes: readonly FileProblem[]): Problem {
-  const [first] = mistakes;
+function explainWith(problem: Problem, fileProblems: readonly FileProblem[]): Problem {
+  const [first] = fileProblems;
   if (!first || problem.kind === 'data' || problem.kind === 'refusal') return problem;
 
-  const isOnlyCause = mistakes.every(({ code }) => code === first.code);
+  const isOnlyCause = fileProblems.every(({ code }) => code === first.code);
   const otherCodes = [...new Set([...(problem.otherCodes ?? []), ...(isOnlyCause ? [first.code] : [])])];
   if (isBrokenConnection(problem)) return { ...problem, otherCodes, fix: describeFix(first) ?? problem.fix };
 
-  const [title] = mistakes.flatMap(({ fixes }) => fixes[0]?.title ?? []);
-  const quotes = mistakes.map(({ places, message }) => say('{0}  {1}', fileLineText(places[0]), [message]));
+  const [title] = fileProblems.flatMap(({ fixes }) => fixes[0]?.title ?? []);
+  const quotes = fileProblems.map(({ places, message }) => say('{0}  {1}', fileLineText(places[0]), [message]));
   const evidence = problem.kind === 'task' ? [...(problem.evidence ?? []), ...quotes] : problem.evidence;
   return { ...problem, otherCodes, evidence, fix: problem.fix ?? title };
 }
 
 /** A plan may be shown to people who can't read the files, so its mistakes have no edits. */
-function presentMistake(mistake: FileProblem, plan: Plan, works: boolean): FileProblem {
-  const cause = causeOf(mistake);
+function presentFileProblem(fileProblem: FileProblem, plan: Plan, works: boolean): FileProblem {
+  const cause = causeOf(fileProblem);
   const clause =
-    cause && mistake.severity !== 'error' ? clauseOfCause(cause) : 'the change brings in an error of check';
-  return { ...mistake, ...soften(mistake, plan, works), clause, fix: mistake.fixes[0]?.title, fixes: [], related: [] };
+    cause && fileProblem.severity !== 'error' ? clauseOfCause(cause) : 'the change brings in an error of check';
+  return {
+    ...fileProblem,
+    ...soften(fileProblem, plan, works),
+    clause,
+    fix: fileProblem.fixes[0]?.title,
+    fixes: [],
+    related: [],
+  };
 }
 
 /** Words an uncertain error, and one that the trial disproves, as a warning with an explanation. */
-function soften(mistake: FileProblem, plan: Plan, works: boolean): Partial<Pick<Problem, 'severity' | 'message'>> {
-  const { code, severity, message } = mistake;
+function soften(fileProblem: FileProblem, plan: Plan, works: boolean): Partial<Pick<Problem, 'severity' | 'message'>> {
+  const { code, severity, message } = fileProblem;
   if (code === unknownName.code && severity !== 'note') {
     const doubted = say(
       '{0} This may be no problem, because a standalone container or a DNS server may provide this host name.',
@@ -129,7 +141,7 @@ function soften(mistake: FileProblem, plan: Plan, works: boolean): Partial<Pick<
     );
     return { severity: 'warning', message: doubted };
   }
-  if (!isStartError(mistake)) return {};
+  if (!isStartError(fileProblem)) return {};
   if (plan.isUntried) return { severity: 'warning' };
   if (!works) return {};
 

@@ -2,7 +2,7 @@
 
 import type { CredentialContext } from '../../formats/credentials';
 import { credentialContextOf, hiddenValue, namesIn, shownOutput, shownText } from '../../formats/credentials';
-import { verbatim } from '../../observation/finding';
+import { verbatim } from '../../observation/swarm-problem';
 import type { Problem } from '../../problems/problem';
 import { specInFiles } from '../../stack/change/file-values';
 import type { TrialCluster } from '../copy/trial-cluster';

@@ -36,11 +36,11 @@ const specificOf = ({ notChecked = [] }: ListedPlan) =>
 async function plan(stack: object, cluster: ClusterView, more: Partial<PlanOptions> = {}) {
   const loaded = load(stack);
   const tried = await planStack({ stack: 'shop', loaded, cluster, host: nodeTimers, read, ...more });
-  const mistakes = checkStacks([{ stack: loaded, name: 'shop' }], { cluster });
+  const fileProblems = checkStacks([{ stack: loaded, name: 'shop' }], { cluster });
   const shown = tried.judgements.map(({ problem }) => problem);
-  const added = [...shown, ...findHiddenFailures(tried, shown, mistakes)];
-  const earlier = { kind: 'swarm', added, kept: mistakes, gone: [] } as const;
-  return withLists(presentPlan(tried, judge([...added, ...mistakes], { plan: tried, earlier })));
+  const added = [...shown, ...findHiddenFailures(tried, shown, fileProblems)];
+  const earlier = { kind: 'swarm', added, kept: fileProblems, gone: [] } as const;
+  return withLists(presentPlan(tried, judge([...added, ...fileProblems], { plan: tried, earlier })));
 }
 
 /**

@@ -4,9 +4,9 @@ import type { Service } from '../../api';
 import type { ServiceProblem, ServiceState } from '../../diagnosis';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { verbatim } from '../../observation/finding';
 import { isJob } from '../../observation/observation';
 import type { Rollout } from '../../observation/rollout';
+import { verbatim } from '../../observation/swarm-problem';
 import type { Problem, Symptom } from '../../problems/problem';
 import { tasksMissing } from '../../rules/tasks/tasks-missing';
 import { rolledBack } from '../../rules/updates/rolled-back';
@@ -52,30 +52,30 @@ export async function outcomeOf(
     const name = service.Spec.Name;
     const rollout = courses.get(name);
     const waiting = pending.find((task) => task.service === name);
-    const findings = state.findings.filter(({ code }) => code !== rolledBack.code || !askedBack.has(name));
+    const problems = state.problems.filter(({ code }) => code !== rolledBack.code || !askedBack.has(name));
     const stopped = rollout?.updates.length
-      ? findings.find(({ code }) => code === updatePaused.code || code === rolledBack.code)
+      ? problems.find(({ code }) => code === updatePaused.code || code === rolledBack.code)
       : undefined;
-    const finding = stopped ?? (state.kind === 'sick' ? state.findings[0] : undefined);
+    const problem = stopped ?? (state.kind === 'sick' ? state.problems[0] : undefined);
     // A job may run for days, so a job that still runs is listed as unchecked, not as failed.
     // Between two runs of periodic work the state is unknown, and `pending` shows whether a health check ended the run.
     const isFine =
       state.kind === 'well' ||
       (state.kind === 'unknown' && state.completed > 0) ||
       (isJob(service) && state.running > 0);
-    if (!finding && !waiting && isFine) {
-      for (const warning of findings) if (warning.severity === 'warning') warnings.push({ ...warning, service: name });
+    if (!problem && !waiting && isFine) {
+      for (const warning of problems) if (warning.severity === 'warning') warnings.push({ ...warning, service: name });
       continue;
     }
     const end = waiting?.state === 'pending' ? undefined : await firstEnd(trial, rollout);
-    const { code, message, evidence } = finding ?? unready(service, state);
+    const { code, message, evidence } = problem ?? unready(service, state);
     const cause = end?.message ?? waiting?.message;
-    (finding || end ? failures : unfinished).push({
+    (problem || end ? failures : unfinished).push({
       service: name,
       code,
       message,
       evidence: cause === undefined ? evidence : [cause, ...(waiting?.remedies ?? [])].map(verbatim),
-      fix: fixOf(service, finding, end),
+      fix: fixOf(service, problem, end),
       symptom: end ? symptomsOfEnds[end.reason] : symptomOfWaiting(rollout, waiting),
       end,
     });
@@ -126,8 +126,8 @@ async function firstEnd(trial: TrialCluster, { tasks = [] }: Partial<Rollout> = 
  * Chooses the fix for a failure. The doctor's advice about ended tasks isn't used, because a plan's tasks have no logs
  * to inspect.
  */
-function fixOf({ Spec }: Service, finding: ServiceProblem | undefined, end: Failure['end']): Message | undefined {
-  if (!end) return finding?.fix;
+function fixOf({ Spec }: Service, problem: ServiceProblem | undefined, end: Failure['end']): Message | undefined {
+  if (!end) return problem?.fix;
   if (end.reason !== 'exit') return undefined;
   if (end.isProven) return say('docker service logs {0} shows why the tasks exit.', Spec.Name);
   const isMeantToEnd =

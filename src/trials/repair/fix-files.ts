@@ -1,4 +1,4 @@
-import { distinctFindings } from '../../rules/check/check';
+import { distinctProblems } from '../../rules/check/check';
 import { toAbsolutePath } from '../../stack/compose/paths';
 import { readAsTemplate, TemplateDocument } from '../../stack/compose/placeholders';
 import type { Checked, ChosenFix, FixedFile } from '../../stack/fixes/fix-all';
@@ -10,7 +10,7 @@ import type { SourceDocument } from '../../stack/yaml/source';
 import { analyse } from '../analysis/analyse';
 import type { AnalysedStack, Analysis, AnalysisFiles, AnalysisRequest } from '../analysis/analysis';
 import { readingOnce } from '../analysis/read-stacks';
-import { presentMistakes } from '../judge/present';
+import { presentFileProblems } from '../judge/present';
 
 export function fixFiles(
   opened: OpenedProject,
@@ -33,7 +33,7 @@ export function fixFiles(
 /** Templates, suspected stacks and files outside their project are never edited. */
 export async function findFixable({ stacks }: Analysis, files: AnalysisFiles): Promise<Checked> {
   const sure = stacks.filter(
-    ({ isUnsure, judgements }) => !isUnsure && presentMistakes(judgements).some(({ fixes }) => fixes[0]),
+    ({ isUnsure, judgements }) => !isUnsure && presentFileProblems(judgements).some(({ fixes }) => fixes[0]),
   );
   const editable = new Map<string, SourceDocument>();
 
@@ -44,7 +44,7 @@ export async function findFixable({ stacks }: Analysis, files: AnalysisFiles): P
         editable.set(name, document);
     }
   }
-  return { found: distinctFindings(presentMistakes(sure.flatMap(({ judgements }) => judgements))), editable };
+  return { found: distinctProblems(presentFileProblems(sure.flatMap(({ judgements }) => judgements))), editable };
 }
 
 function isTemplate({ opened }: AnalysedStack, path: string, document: SourceDocument): boolean {

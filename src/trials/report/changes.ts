@@ -3,8 +3,8 @@
 import { groupBy } from '../../formats/collections';
 import { formatDuration } from '../../formats/duration';
 import { english, say } from '../../formats/message';
-import { shortList } from '../../observation/finding';
 import type { PlannedRollout, RolloutTask } from '../../observation/rollout';
+import { shortList } from '../../observation/swarm-problem';
 import { describeFields } from '../../stack/change/field-text';
 import { findFileKey } from '../../stack/change/file-keys';
 import type { ObjectChange } from '../plan/changes';

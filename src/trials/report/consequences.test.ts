@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { english } from '../../formats/message';
-import { verbatim } from '../../observation/finding';
+import { verbatim } from '../../observation/swarm-problem';
 import { consequencesOf } from './consequences';
 import { reportOfPlan } from './of-plan';
 import type { Sketch } from './testing/plans';

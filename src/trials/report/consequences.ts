@@ -3,7 +3,7 @@
 import { groupBy } from '../../formats/collections';
 import { shownText } from '../../formats/credentials';
 import { say } from '../../formats/message';
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import { wrongService } from '../../rules/routes/wrong-service';
 import { imitatedPrograms } from '../../rules/unchecked/programs';
 import { outagesOf } from '../plan/outages';

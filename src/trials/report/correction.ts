@@ -1,6 +1,6 @@
 // Ends a report that rests on a guess of the search with the one edit of the project file that corrects it.
 
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import { folderOf, toAbsolutePath } from '../../stack/compose/paths';
 import { foldersUpFrom, isInFolder, relativePath } from '../../stack/project/disk';
 import type { OpenedStack } from '../../stack/project/open';

@@ -4,12 +4,12 @@ import { groupBy } from '../../formats/collections';
 import { fileLineText } from '../../formats/file-line';
 import type { Message, MessageValue } from '../../formats/message';
 import { say } from '../../formats/message';
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import type { Problem } from '../../problems/problem';
-import { groupDiagnostics } from '../../rules/check/grouping';
+import { groupProblems } from '../../rules/check/grouping';
 import { causeOf } from '../../rules/codes';
 import { causes } from '../../rules/list';
-import { isFileProblem } from '../../stack/checks/diagnostic';
+import { isFileProblem } from '../../stack/checks/file-problem';
 import { shortName } from '../../stack/convert/namespace';
 import type { Entry, Words } from './report';
 
@@ -58,7 +58,7 @@ export function foldProblems<One extends Problem, Drawn extends Entry>(
 function sumUp<One extends Problem>(problems: readonly One[]): One[] {
   const all: readonly Problem[] = problems;
   const listed = all.filter(isFileProblem).filter((problem) => causeOf(problem)?.sumUp);
-  const sums = groupDiagnostics(listed);
+  const sums = groupProblems(listed);
   const repeats = new Set<Problem>(sums.flatMap((sum) => sum.repeats));
   const firsts = listed.filter((problem) => !repeats.has(problem));
   const messages = new Map<Problem, Message | undefined>(firsts.map((first, index) => [first, sums[index]?.message]));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { verbatim } from '../../observation/finding';
+import { verbatim } from '../../observation/swarm-problem';
 import type { Gate } from '../../problems/gate';
 import type { Level } from '../../problems/judgement';
 import { levels } from '../../problems/judgement';
@@ -108,7 +108,7 @@ it.each([
   expect(() => readGate(options)).toThrow(/^--/);
 });
 
-it("each broken connection is one objection, and takes only its own host's finding of check", async () => {
+it("each broken connection is one objection, and takes only its own host's problem of check", async () => {
   const stack = (DB_HOST: string, CACHE_HOST: string) => ({
     api: { image: 'acme/api:1', environment: { DB_HOST, CACHE_HOST } },
     store: { image: 'redis:7' },

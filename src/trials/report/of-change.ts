@@ -1,7 +1,7 @@
 // Builds the report of a comparison with a commit. It is about the change, and only counts the rest.
 
 import { english } from '../../formats/message';
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import type { Judgement } from '../../problems/judgement';
 import { causeOf } from '../../rules/codes';
 import { isUnchecked } from '../compare/account';

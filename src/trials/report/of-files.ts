@@ -3,7 +3,7 @@
 import { groupBy } from '../../formats/collections';
 import { english } from '../../formats/message';
 import type { Severity } from '../../problems/problem';
-import { groupDiagnostics } from '../../rules/check/grouping';
+import { groupProblems } from '../../rules/check/grouping';
 import type { FileProblem } from '../../stack/checks';
 import { foldProblems } from './fold';
 import type { Report, ReportedProblem } from './report';
@@ -46,7 +46,7 @@ export function fileEntryOf(problem: FileProblem): FileEntry {
 }
 
 export function reportOfFiles(found: readonly FileProblem[], options: FilesReportOptions = {}): FilesReport {
-  const entries = options.foldsWarnings ? foldEntries(found, options) : groupDiagnostics(found).map(fileEntryOf);
+  const entries = options.foldsWarnings ? foldEntries(found, options) : groupProblems(found).map(fileEntryOf);
   // A note that stands for warnings stays in view.
   const isCounted = ({ problem }: FileEntry) => options.countsNotes && problem.severity === 'note';
   const count = (wanted: Severity) => entries.filter(({ severity }) => severity === wanted).length;
@@ -64,7 +64,7 @@ export function reportOfFiles(found: readonly FileProblem[], options: FilesRepor
 
 function foldEntries(found: readonly FileProblem[], { isOneNode }: FilesReportOptions): FileEntry[] {
   const entriesOf = (wanted: Severity) =>
-    groupDiagnostics(found.filter(({ severity }) => severity === wanted)).map(fileEntryOf);
+    groupProblems(found.filter(({ severity }) => severity === wanted)).map(fileEntryOf);
 
   const warnings = found.filter(({ severity }) => severity === 'warning');
   const folded = foldProblems(warnings, fileEntryOf, { words: english, isOneNode });

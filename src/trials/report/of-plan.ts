@@ -4,7 +4,7 @@ import { groupBy } from '../../formats/collections';
 import { fileLineText } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import type { Problem } from '../../problems/problem';
 import { programSettings } from '../../rules/unchecked/program-settings';
 import { connectionLine, sharedNameConnections } from '../connections/words';

@@ -4,8 +4,8 @@ import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english } from '../../formats/message';
 import { oneLine } from '../../formats/one-line';
-import type { SwarmProblem } from '../../observation/finding';
-import { shortList } from '../../observation/finding';
+import type { SwarmProblem } from '../../observation/swarm-problem';
+import { shortList } from '../../observation/swarm-problem';
 import type { Judgement } from '../../problems/judgement';
 import { stops } from '../../problems/judgement';
 import type { JudgedSwarm } from '../doctor/judged';
@@ -37,11 +37,11 @@ export function reportOfSwarm(judged: JudgedSwarm): Report {
 }
 
 function problemEntry(judgement: Judgement<SwarmProblem>): ReportedProblem {
-  const { problem: finding, level } = judgement;
-  const { command, services = [] } = finding;
+  const { problem, level } = judgement;
+  const { command, services = [] } = problem;
   const isError = stops(judgement);
   return {
-    ...entryOf(finding, line),
+    ...entryOf(problem, line),
     severity: severityOf(judgement),
     level,
     command: command && oneLine(command),

@@ -7,10 +7,10 @@ import type { Judgement } from '../../problems/judgement';
 import { stops, worstLevelFirst } from '../../problems/judgement';
 import type { Problem } from '../../problems/problem';
 import { firstService, releasedSeverity } from '../../problems/problem';
-import { groupDiagnostics } from '../../rules/check/grouping';
+import { groupProblems } from '../../rules/check/grouping';
 import type { DataProblem } from '../../rules/data/left-data';
 import { isDataProblem } from '../../rules/data/left-data';
-import { isFileProblem } from '../../stack/checks/diagnostic';
+import { isFileProblem } from '../../stack/checks/file-problem';
 import { connectionData, connectionNotes } from '../connections/words';
 import type { ConnectionProblem } from '../plan/connection-problem';
 import { isBrokenConnection, isConnectionProblem } from '../plan/connection-problem';
@@ -66,21 +66,21 @@ function doubtData({ kind, code, services = [], message }: Problem, words: Words
 }
 
 /** The repeats of a mistake in one file are one entry, if they have the same judgement. */
-function groupMistakes(judgements: readonly Judgement[]): Judgement[] {
+function groupFileProblems(judgements: readonly Judgement[]): Judgement[] {
   const alike = groupBy(judgements, ({ level, outcome, excuse }) => `${level} ${outcome} ${excuse === 'covered'}`);
 
   return [...alike.values()].flatMap((same) => {
     const [first] = same;
     if (!first) return [];
 
-    return groupDiagnostics(same.map(({ problem }) => problem).filter(isFileProblem)).map((group) => {
+    return groupProblems(same.map(({ problem }) => problem).filter(isFileProblem)).map((group) => {
       const services = [...new Set([group, ...group.repeats].flatMap((one) => one.services))];
       return { ...first, problem: { ...group, services } };
     });
   });
 }
 
-function mistakeData({ problem, level, age, excuse }: Judgement, words: Words) {
+function fileProblemData({ problem, level, age, excuse }: Judgement, words: Words) {
   const { places = [], severity, code, message, fix, services } = problem;
   return {
     ...places[0],
@@ -140,7 +140,7 @@ export function planData(plan: JudgedPlan, words: Words = english) {
   const data = listedIn(plan).flatMap(({ problem, level = 'note' }) =>
     isDataProblem(problem) ? dataData(problem, level, words) : [],
   );
-  const mistakes = judgements.filter(
+  const fileProblems = judgements.filter(
     ({ isListed, excuse, outcome }) => isListed || (excuse === 'covered' && outcome === 'passes'),
   );
   const notChecked = doubtsAndLimits(plan).map((doubt) => doubtData(doubt, words));
@@ -152,7 +152,7 @@ export function planData(plan: JudgedPlan, words: Words = english) {
     leftData: data.filter(({ level }) => level !== 'note'),
     unusedData: data.filter(({ level }) => level === 'note'),
     warnings: allOfKind(plan, 'effect').map((effect) => effectData(effect, words)),
-    flaws: groupMistakes(mistakes).map((mistake) => mistakeData(mistake, words)),
+    flaws: groupFileProblems(fileProblems).map((fileProblem) => fileProblemData(fileProblem, words)),
     doubts: notChecked.map(({ message }) => message),
     notChecked,
     silencedCount: countSilenced([plan]) || undefined,
@@ -164,7 +164,7 @@ export function objectionsTo(plan: JudgedPlan) {
   const objections = listedIn(plan).filter(({ level, outcome }) => level || outcome !== 'passes');
   const ofTrial = objections.filter(({ problem }) => problem.kind !== 'file');
 
-  return worstLevelFirst([...ofTrial, ...groupMistakes(objections)]).map((judgement) => {
+  return worstLevelFirst([...ofTrial, ...groupFileProblems(objections)]).map((judgement) => {
     const { problem, level = 'warning', outcome } = judgement;
     const { code, services = [], message, fix } = problem;
     const decision = { isAccepted: outcome === 'accepted', isBlocking: stops(judgement) };

@@ -2,17 +2,17 @@
 
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import type { Judgement } from '../../problems/judgement';
 import { stops, worstLevelFirst } from '../../problems/judgement';
 import { clauseOf, firstService } from '../../problems/problem';
-import { groupDiagnostics } from '../../rules/check/grouping';
+import { groupProblems } from '../../rules/check/grouping';
 import { causeOf } from '../../rules/codes';
 import { isDataProblem } from '../../rules/data/left-data';
 import { revertedChange } from '../../rules/updates/reverted-change';
 import { defaultedValue } from '../../rules/variables/defaulted-value';
 import { emptiedValue } from '../../rules/variables/emptied-value';
-import { isFileProblem } from '../../stack/checks/diagnostic';
+import { isFileProblem } from '../../stack/checks/file-problem';
 import { causeKey, groupByCause } from '../connections/causes';
 import { foldPortRanges } from '../connections/port-ranges';
 import { connectionTitle } from '../connections/words';
@@ -65,11 +65,11 @@ function keyOf(found: Found): unknown {
 }
 
 /** Finds the connection of another stack that a mistake in the files breaks, as a proxy's does. */
-function findEffect({ judgement: mistake }: Found, connections: readonly Found[]): Found | undefined {
-  if (mistake.problem.kind !== 'file') return undefined;
+function findEffect({ judgement: fileProblem }: Found, connections: readonly Found[]): Found | undefined {
+  if (fileProblem.problem.kind !== 'file') return undefined;
 
   return connections.find(({ judgement: { problem, level, outcome } }) => {
-    return level === mistake.level && outcome === mistake.outcome && explains(mistake.problem, problem);
+    return level === fileProblem.level && outcome === fileProblem.outcome && explains(fileProblem.problem, problem);
   });
 }
 
@@ -143,10 +143,10 @@ export const isOpenQuestion = ({ problem, level, outcome }: Judgement): boolean 
   problem.kind !== 'file' &&
   !causeOf(problem)?.isAboutExistingData;
 
-function refusalFacts({ problem, mistakes = [] }: Judgement, plan: JudgedPlan, words: Words) {
+function refusalFacts({ problem, fileProblems = [] }: Judgement, plan: JudgedPlan, words: Words) {
   const { stack, refusal = '', refusalNotes = [] } = plan;
   const lines = refusal.split('\n').filter((line) => line.trim() !== '');
-  const errors = groupDiagnostics(mistakes.filter(isFileProblem)).map((error) => entryOf(error, words));
+  const errors = groupProblems(fileProblems.filter(isFileProblem)).map((error) => entryOf(error, words));
   const start = plan.places?.stack;
 
   return {

@@ -78,9 +78,9 @@ function tableMarkdown({ title, header, rows, legend }: ReportTable): string[] {
 
 /** Returns the report as JSON data. The second line of a `fix` is its command. */
 export function swarmData({ judgements, unchecked, examined, requests, whatIf, probe }: JudgedSwarm) {
-  const findings = judgements.map((judgement) => ({ ...judgement.problem, severity: severityOf(judgement) }));
+  const problems = judgements.map((judgement) => ({ ...judgement.problem, severity: severityOf(judgement) }));
   return {
-    findings: findings.map(({ code, severity, subject, message, evidence, fix, command, affects }) => ({
+    findings: problems.map(({ code, severity, subject, message, evidence, fix, command, affects }) => ({
       code,
       severity,
       subject: subject.name,

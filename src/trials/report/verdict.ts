@@ -2,7 +2,7 @@
 
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import { stops, worstLevelFirst } from '../../problems/judgement';
 import { clauseOf } from '../../problems/problem';
 import { isDataProblem } from '../../rules/data/left-data';

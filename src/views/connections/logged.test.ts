@@ -23,7 +23,7 @@ it('a host that only a log names is shown in the row, on the page and on the map
     model,
     service: model.objects.services.get(row('s_front').object!.id)!,
     connections: connections.state,
-    finding: undefined,
+    problem: undefined,
     remedies: [],
     log: undefined,
     offer: ({ id, label }) => ({ id, label }),

@@ -407,12 +407,12 @@ export class DnsHost {
   }
 
   async #fix(label: string): Promise<void> {
-    const findings = [
+    const explanations = [
       ...(this.#everywhere?.answers.map(({ finding }) => finding) ?? []),
       this.#watch?.finding,
       ...this.#answers.map(({ finding }) => finding),
     ];
-    const fix = findings
+    const fix = explanations
       .flatMap((finding) => finding?.causes.flatMap(({ fixes = [] }) => fixes) ?? [])
       .find((offered) => offered.label === label);
     if (!fix || !(await this.#applyFix(fix))) return;

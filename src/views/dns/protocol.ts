@@ -66,7 +66,7 @@ export interface Cause {
 }
 
 /** A DNS answer, explained for the user. */
-export interface Finding {
+export interface Explanation {
   readonly name: string;
   /** The container that sent the query, with its node. */
   readonly from: string;
@@ -93,7 +93,7 @@ export interface TraceLine {
 export interface NodeAnswer {
   /** The node or service that the row stands for. */
   readonly node: string;
-  readonly finding?: Finding;
+  readonly finding?: Explanation;
   /** The name of the container that sent the query; empty if there was none. */
   readonly asker: string;
   readonly answer: string;
@@ -126,7 +126,7 @@ export interface WatchLine {
 
 export interface WatchState {
   readonly question: Question;
-  readonly finding?: Finding;
+  readonly finding?: Explanation;
   readonly lines: readonly WatchLine[];
 }
 
@@ -162,11 +162,11 @@ export interface Answer {
   /** The original result, set once the answer has been updated after a change in the swarm. */
   readonly first?: { readonly result: string; readonly ends: readonly Target[] };
   /** The answer's explanation. Absent in answers that earlier releases stored. */
-  readonly finding?: Finding;
+  readonly finding?: Explanation;
   /** The name of the real swarm, if the answer came from its simulated copy. */
   readonly expectedOn?: string;
   /** The real swarm's own answer, and its comparison with the expected answer. */
-  readonly real?: { readonly finding: Finding; readonly verdict: Cause; readonly text: string };
+  readonly real?: { readonly finding: Explanation; readonly verdict: Cause; readonly text: string };
   /** The first reply as dig prints it. */
   readonly text: string;
   readonly trace: readonly TraceLine[];

@@ -6,10 +6,10 @@ import { t } from '../model/l10n';
 import { answerText } from './model/answer-table';
 import { ClientCaches, cacheKey } from './model/client-cache';
 import { questionName } from './model/dig';
-import type { QueryContext } from './model/finding';
-import { explainDnsReply } from './model/finding';
+import type { QueryContext } from './model/explanation';
+import { explainDnsReply } from './model/explanation';
 import { finalTargets, targetsMissingFrom } from './model/targets';
-import type { Finding, Question, Target, WatchLine } from './protocol';
+import type { Explanation, Question, Target, WatchLine } from './protocol';
 import type { Resolver } from './queries';
 import { lookupToReply, textWithOwners } from './queries';
 
@@ -29,7 +29,7 @@ export interface WatchOptions {
 }
 
 /** Summarizes a DNS answer in a few words. Added and removed addresses are listed separately. */
-function briefText(finding: Finding): string {
+function briefText(finding: Explanation): string {
   const { length } = finalTargets(finding);
   const vips = finding.targets.filter(({ behind }) => behind).map(({ address, owner }) => `${address} (${owner})`);
   if (vips.length > 0) return `${vips.join(', ')} → ${length === 1 ? t('1 task') : t('{0} tasks', length)}`;
@@ -44,7 +44,7 @@ export class NameWatch {
   readonly question: Question;
   readonly #options: WatchOptions;
   readonly #caches = new ClientCaches();
-  #finding: Finding | undefined;
+  #finding: Explanation | undefined;
   #ends: readonly Target[] = [];
   #lines: WatchLine[] = [];
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -65,7 +65,7 @@ export class NameWatch {
     return this.#lines;
   }
 
-  get finding(): Finding | undefined {
+  get finding(): Explanation | undefined {
     return this.#finding;
   }
 
@@ -181,7 +181,7 @@ export class NameWatch {
     return wait;
   }
 
-  #addLine(at: string, text: string, bad: boolean, finding?: Finding): void {
+  #addLine(at: string, text: string, bad: boolean, finding?: Explanation): void {
     if (this.#isStopped) return;
     const ends = finding ? finalTargets(finding) : this.#ends;
     const [added, removed] = [targetsMissingFrom(this.#ends, ends), targetsMissingFrom(ends, this.#ends)];

@@ -82,7 +82,7 @@ export async function followServices(
         ),
         service,
       };
-    const hasNews = state.isVerifying || state.findings.some(({ severity }) => severity !== 'note');
+    const hasNews = state.isVerifying || state.problems.some(({ severity }) => severity !== 'note');
     report?.(
       joinDescription(
         `${done}/${sum('wanted')}`,
@@ -95,8 +95,8 @@ export async function followServices(
 }
 
 function failure({ services, failures }: Pick<Verdict, 'services' | 'failures'>): FollowResult {
-  const { service, finding } = failures[0]!;
-  if (finding.code === updatePaused.code) {
+  const { service, problem } = failures[0]!;
+  if (problem.code === updatePaused.code) {
     const { State, Message } = service.UpdateStatus!;
     const text = `${service.Spec.Name}: service ${State === 'paused' ? 'update' : 'rollback'} paused: ${Message}`;
     return { outcome: 'failed', text, service };
@@ -106,8 +106,8 @@ function failure({ services, failures }: Pick<Verdict, 'services' | 'failures'>)
     .map((other) => other.service.Spec.Name)
     .join(', ');
   const sentences = [
-    formatMessage(finding.message, t),
-    formatMessage(finding.repair?.title ?? finding.fix, t),
+    formatMessage(problem.message, t),
+    formatMessage(problem.repair?.title ?? problem.fix, t),
     others && t('These services are failing too: {0}.', others),
   ];
   return { outcome: 'failed', text: sentences.join(' ').trim(), service };
@@ -116,9 +116,9 @@ function failure({ services, failures }: Pick<Verdict, 'services' | 'failures'>)
 /** Returns the result once all services have settled. It isn't `ready` if one was rolled back or runs on no node. */
 function success(services: readonly WatchedService[]): FollowResult {
   const failures = services.flatMap((followed) =>
-    followed.state.findings
+    followed.state.problems
       .filter(({ code, severity }) => code === runsNowhere.code && severity !== 'note')
-      .map((finding) => ({ ...followed, finding })),
+      .map((problem) => ({ ...followed, problem })),
   );
   if (failures.length > 0) return failure({ services, failures });
   const service = services.find(({ service }) => isRolledBack(service))?.service;

@@ -23,20 +23,20 @@ export async function sicknessText(
   client: EngineClient,
   service: string,
   buttons = '',
-  finding: SwarmProblem | undefined = model.health.of(service),
+  problem: SwarmProblem | undefined = model.health.of(service),
 ): Promise<string> {
-  if (!finding) return '';
+  if (!problem) return '';
   const words = (message: Message) => escapeMarkdown(editorText(message));
-  const task = model.connection.outage ? undefined : model.objects.tasks.get(finding.task ?? '');
+  const task = model.connection.outage ? undefined : model.objects.tasks.get(problem.task ?? '');
   const log =
     task &&
     (await new LogReader(client).readCleanLines(task, { lines: limits.read, timeout: limits.wait }).then(
       (lines) => logBlock(textsOf(lines)),
       (error: unknown) => escapeMarkdown(t('The log can’t be read: {0}', messageOf(error))),
     ));
-  const { message, evidence, fix } = finding;
-  const command = editorCommand(finding.command);
-  const step = missingVariableText(model.objects.tasks.get(finding.task ?? '')) ?? editorText(fix);
+  const { message, evidence, fix } = problem;
+  const command = editorCommand(problem.command);
+  const step = missingVariableText(model.objects.tasks.get(problem.task ?? '')) ?? editorText(fix);
   const next = `**${t('Next step')}**  \n${escapeMarkdown(step)}${command ? `  \n${markdownCode(command)}` : ''}`;
   return [`**${words(message)}**`, evidence.map(words).join('  \n'), next, buttons, log, '---\n\n']
     .filter(Boolean)

@@ -11,12 +11,12 @@ async function deploy(services: Parameters<Awaited<ReturnType<typeof openLiveSwa
   const read = async (name: string) => {
     const service = model.objects.services.values().find(({ Spec }) => Spec.Name === name)!;
     const log = await readRecentLog(model, client, service.ID);
-    const finding = model.health.of(service.ID);
+    const problem = model.health.of(service.ID);
     const page = buildServicePage({
       model,
       service,
       connections: connections.state,
-      finding,
+      problem,
       remedies: [],
       log,
       offer: ({ id, label }) => ({ id, label }),

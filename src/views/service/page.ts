@@ -3,8 +3,8 @@
 import type { Service } from '../../api';
 import type { SwarmProblem } from '../../diagnosis';
 import { credentialContextOf, shownText, withoutCredentials } from '../../formats/credentials';
-import { shortList } from '../../observation/finding';
 import { attachmentsOf, stateSince } from '../../observation/observation';
+import { shortList } from '../../observation/swarm-problem';
 import { stripPrefixLength } from '../../simulation/network/address';
 import type { TriedConnection } from '../../trials/connections/connection';
 import { connectionKey } from '../../trials/connections/connection';
@@ -43,8 +43,8 @@ export interface PageInput {
   readonly model: ClusterModel;
   readonly service: Service;
   readonly connections: ConnectionsState;
-  readonly finding: SwarmProblem | undefined;
-  /** The buttons that fix the finding. */
+  readonly problem: SwarmProblem | undefined;
+  /** The buttons that fix the problem. */
   readonly remedies: readonly PageAction[];
   readonly log: RecentLog | undefined;
   /** Registers an action, and returns its button. */
@@ -57,12 +57,12 @@ const tones = new Map<string | undefined, Tone>(Object.entries(colors).map(([ton
 const toneOf = (color: string | undefined): Tone => tones.get(color) ?? 'off';
 
 export function buildServicePage(input: PageInput): ServicePage {
-  const { model, finding, remedies, log, offer } = input;
-  const missingVariable = missingVariableText(model.objects.tasks.get(finding?.task ?? ''));
-  const cause = finding && {
-    message: editorText(finding.message),
-    details: [...finding.evidence.map(editorText), missingVariable ?? editorText(finding.fix)],
-    command: editorCommand(finding.command),
+  const { model, problem, remedies, log, offer } = input;
+  const missingVariable = missingVariableText(model.objects.tasks.get(problem?.task ?? ''));
+  const cause = problem && {
+    message: editorText(problem.message),
+    details: [...problem.evidence.map(editorText), missingVariable ?? editorText(problem.fix)],
+    command: editorCommand(problem.command),
     buttons: remedies.map(offer),
   };
 
@@ -80,7 +80,7 @@ export function buildServicePage(input: PageInput): ServicePage {
     kind: 'page',
     header: buildHeader(input),
     cause,
-    sections: finding?.task ? [logSection, ...sections] : [...sections, logSection],
+    sections: problem?.task ? [logSection, ...sections] : [...sections, logSection],
   };
 }
 

@@ -1,4 +1,4 @@
-import { shortList } from '../../../observation/finding';
+import { shortList } from '../../../observation/swarm-problem';
 import { timestamp } from '../../../simulation/runtime';
 import { formatDateTime } from '../../../views/model/age';
 import { t } from '../../../views/model/l10n';

@@ -2,7 +2,7 @@
 
 import { messageOf } from '../../../api/errors';
 import { formatMessage } from '../../../formats/message';
-import { shortList } from '../../../observation/finding';
+import { shortList } from '../../../observation/swarm-problem';
 import { t } from '../../../views/model/l10n';
 import type { MapContent } from '../../../views/topology/map/map-host';
 import { listUndrawn, previewMap } from './preview-map';

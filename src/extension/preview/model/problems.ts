@@ -9,7 +9,7 @@ import { firstService, identityOf } from '../../../problems/problem';
 import { acceptingFix } from '../../../rules/check/silencing';
 import { brokenConnection } from '../../../rules/connections/broken-connection';
 import { correctImage, misspeltImage } from '../../../rules/images/image-name';
-import { isFileProblem } from '../../../stack/checks/diagnostic';
+import { isFileProblem } from '../../../stack/checks/file-problem';
 import { StackView } from '../../../stack/checks/stack-view';
 import type { StackSource } from '../../../stack/compose/load';
 import { shortName } from '../../../stack/convert/namespace';
@@ -21,7 +21,7 @@ import { connectionKey } from '../../../trials/connections/connection';
 import { connectionLine } from '../../../trials/connections/words';
 import { planOf } from '../../../trials/judge/present';
 import { isBrokenConnection, isConnectionProblem } from '../../../trials/plan/connection-problem';
-import { mistakeKey } from '../../stack-files/model/join';
+import { fileProblemKey } from '../../stack-files/model/join';
 import type { UnderlineSeverity } from '../../stack-files/model/severity';
 import { severityOfJudgement } from '../../stack-files/model/severity';
 
@@ -32,7 +32,7 @@ export interface TriedProblem extends Pick<Problem, 'kind' | 'code' | 'otherCode
   /** The edits that fix it, and then the one that accepts it. */
   readonly fixes: readonly Fix[];
   /** The keys of the mistakes in the files that it is, or that stand for it. */
-  readonly mistakes: readonly string[];
+  readonly fileProblemKeys: readonly string[];
   /** True if it breaks something, or is a warning that the last commit lacks. It then shows in a closed file too. */
   readonly isWeighty: boolean;
   /** True if the map has it already, as an arrow, a box or a refused stack. */
@@ -85,11 +85,11 @@ export function listProblems(
 
   const accepted = all.filter(({ judgement }) => judgement.outcome === 'accepted');
   const older = listJudgements(compared).filter(({ judgement }) => judgement.age === 'old');
-  const lasting = new Set(older.flatMap(({ judgement }) => listMistakeKeys(judgement)));
+  const lasting = new Set(older.flatMap(({ judgement }) => listFileProblemKeys(judgement)));
   const edited = new Set(problems.flatMap(({ fixes, place }) => (fixes.length > 0 ? place.file : [])));
   return {
     problems,
-    accepted: accepted.flatMap(({ judgement }) => listMistakeKeys(judgement)).filter((key) => !lasting.has(key)),
+    accepted: accepted.flatMap(({ judgement }) => listFileProblemKeys(judgement)).filter((key) => !lasting.has(key)),
     texts: new Map([...sources].flatMap(([name, { document }]) => (edited.has(name) ? [[name, document.text]] : []))),
   };
 }
@@ -110,8 +110,8 @@ function keyOf({ judgement: { problem }, stack }: Found): string {
 const isDrawnByMap = ({ judgement: { problem, isListed } }: Found): boolean =>
   isListed && (problem.kind === 'task' || problem.kind === 'refusal' || isBrokenConnection(problem));
 
-const listMistakeKeys = ({ problem, mistakes = [] }: Judgement): string[] =>
-  [problem, ...mistakes].filter(isFileProblem).map(mistakeKey);
+const listFileProblemKeys = ({ problem, fileProblems = [] }: Judgement): string[] =>
+  [problem, ...fileProblems].filter(isFileProblem).map(fileProblemKey);
 
 function describe(found: Found, lines: Lines, isOfChange: boolean, isDrawn: boolean): TriedProblem[] {
   const { judgement, stack } = found;
@@ -144,7 +144,7 @@ function describe(found: Found, lines: Lines, isOfChange: boolean, isDrawn: bool
       place,
       fixes: [...corrections, ...acceptance].filter(({ steps }) => steps.length > 0),
       // A risk in the files doesn't say that this very change loses data.
-      mistakes: kind === 'data' ? [] : listMistakeKeys(judgement),
+      fileProblemKeys: kind === 'data' ? [] : listFileProblemKeys(judgement),
       isWeighty: level === 'failure' || level === 'harm' || isDrawn || (isOfChange && severity === 'warning'),
       isDrawn,
     },
@@ -156,14 +156,15 @@ const withEvidence = (message: Message, [first]: readonly Message[]): Message =>
 
 /** The line is the one that a plan names. Only its marked part may be more precise. */
 function findPlace({ judgement, stackLine }: Found, { sources, connections }: Lines): Declaration | undefined {
-  const { problem, mistakes = [] } = judgement;
+  const { problem, fileProblems = [] } = judgement;
   const at = problem.places?.[0] ?? (problem.kind === 'doubt' ? undefined : stackLine);
   if (!at) return undefined;
 
   const source = sources.get(at.file);
-  const mistake = [problem, ...mistakes].find(isFileProblem);
+  const fileProblem = [problem, ...fileProblems].find(isFileProblem);
   const declared = isConnectionProblem(problem) ? connections.get(connectionKey(problem.connection)) : undefined;
-  const precise = source && mistake?.file === at.file ? declarationAt(source, mistake.range) : declared?.declaration;
+  const precise =
+    source && fileProblem?.file === at.file ? declarationAt(source, fileProblem.range) : declared?.declaration;
   if (precise?.file === at.file && precise.line === at.line) return precise;
 
   return { ...at, ...markedPart(source?.document.text.split(lineBreak)[at.line - 1]) };
@@ -185,6 +186,6 @@ function listUnjudged(connections: readonly DeclaredConnection[], { stacks }: An
     if (result !== 'fails' || !place || isExplained || tried.has(connectionKey(connection))) return [];
 
     const facts = { kind: 'connection', code, services: [service], message: connectionLine(connection), fix } as const;
-    return { ...facts, severity: 'error', place, fixes: [], mistakes: [], isWeighty: true, isDrawn: true };
+    return { ...facts, severity: 'error', place, fixes: [], fileProblemKeys: [], isWeighty: true, isDrawn: true };
   });
 }

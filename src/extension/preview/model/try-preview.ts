@@ -125,5 +125,5 @@ export async function runPreview({ own, memory = threadMemory, ...inputs }: Prev
 /** Returns true if Docker refuses a stack although its own files have no mistake that explains it. */
 function isRefusedBySwarm({ stacks }: Analysis, own: string | undefined): boolean {
   const { judgements = [] } = stacks.find(({ stack }) => stack === own) ?? {};
-  return judgements.some(({ problem, mistakes }) => problem.kind === 'refusal' && !mistakes);
+  return judgements.some(({ problem, fileProblems }) => problem.kind === 'refusal' && !fileProblems);
 }

@@ -6,8 +6,8 @@ import { isBrokenConnection } from '../../../trials/plan/connection-problem';
 export type UnderlineSeverity = 'error' | 'warning' | 'information' | 'hint';
 
 /**
- * Returns a finding's severity in the editor. Information becomes a hint, which stays out of the Problems panel. A
- * finding about the simulated cluster becomes information, because the file may be meant for another cluster, unless
+ * Returns a problem's severity in the editor. Information becomes a hint, which stays out of the Problems panel. A
+ * problem about the simulated cluster becomes information, because the file may be meant for another cluster, unless
  * the deployment would fail.
  */
 export function severityOf({ isAboutCluster, severity, code }: FileProblem, isSimulated: boolean): UnderlineSeverity {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { verbatim } from '../../../observation/finding';
+import { verbatim } from '../../../observation/swarm-problem';
 import type { Sketch } from '../../../trials/report/testing/plans';
 import {
   broken,

@@ -14,7 +14,7 @@ import { editorText } from '../../../views/model/editor-text';
 import { engineWords } from '../../../views/model/forms/plain-words';
 import { t } from '../../../views/model/l10n';
 import type { ComparedCommit } from '../../analysis/model/commit';
-import type { Findings } from '../../commands/forecast-text';
+import type { ForecastFacts } from '../../commands/forecast-text';
 import { forecastReport } from '../../commands/forecast-text';
 import { htmlList, htmlText, section } from './html';
 import { dnsAnswers, mapPart, otherConnectionsPart } from './plan-connections';
@@ -105,11 +105,11 @@ export interface ForecastPageOptions extends Pick<PageOptions, 'lineUrl' | 'map'
 }
 
 /** Renders everything that a confirmation dialog had to shorten, with a button that applies the change. */
-export function forecastPage(findings: Findings, options: ForecastPageOptions): string {
+export function forecastPage(facts: ForecastFacts, options: ForecastPageOptions): string {
   const { question, applyLink, time, nonce } = options;
-  const { swarm, changes, forecast, notes = [], warning, deletesData } = findings;
+  const { swarm, changes, forecast, notes = [], warning, deletesData } = facts;
   const plan = typeof forecast === 'string' ? undefined : forecast;
-  const report = plan && forecastReport(plan, findings, true);
+  const report = plan && forecastReport(plan, facts, true);
   const verdict = report
     ? { ...report.verdict, text: editorText(report.verdict.sentence) }
     : { mood: 'warn', text: t('Not checked: {0}', shownText(String(forecast))), isSafe: false };

@@ -8,8 +8,8 @@ import {
   parseConstraints,
 } from '../../../simulation/swarm/constraint';
 import type { ComposeService } from '../../compose/types';
-import type { Message } from '../diagnostic';
-import { say } from '../diagnostic';
+import type { Message } from '../file-problem';
+import { say } from '../file-problem';
 
 /** The most tasks of a service that a node can run, or the reason why the node can run none. */
 export interface NodeCapacity {

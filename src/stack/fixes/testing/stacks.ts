@@ -1,7 +1,7 @@
 import type { Fix, TextEdit } from '../../../problems/fix';
 import { findFileStep } from '../../../problems/fix';
 import { checkStacks } from '../../../rules/check/check';
-import { english } from '../../checks/diagnostic';
+import { english } from '../../checks/file-problem';
 import { loadStack } from '../../compose/load';
 import { applyEdits } from '../text-edits';
 

@@ -154,7 +154,7 @@ export function judgeAnswers(
   answers: RouteAnswers,
   logged: LoggedSwarm,
 ): RouteVerdict | undefined {
-  // A server that lacks its tasks has its own finding.
+  // A server that lacks its tasks has its own problem.
   const owner = logged.service(route.service);
   const isScaledDown = route.kind === 'route' && owner !== undefined && replicasOf(owner) === 0;
   if (route.code === noTask.code && !isScaledDown) return undefined;

@@ -134,7 +134,7 @@ function lastRepeated(lines: readonly ComplainingLine[]): ComplainingLine | unde
   return isSpread ? lines.at(-1) : repeated.sort((a, b) => a.index - b.index).at(-1);
 }
 
-/** True if a line has come after its server had time to start. A server without tasks has its own finding. */
+/** True if a line has come after its server had time to start. A server without tasks has its own problem. */
 function isProof(
   connection: TriedConnection,
   { complaint, time }: Omit<ComplainingLine, 'index'>,

@@ -28,7 +28,7 @@ async function swarmWith(services: Readonly<Record<string, ServiceOptions>>, sec
 async function troublesOf(services: Readonly<Record<string, ServiceOptions>>, seconds?: number) {
   const { client } = await swarmWith(services, seconds);
   return troubles(
-    (await fullReport({ swarm: await readForReport(client), host, readLogs: new LogReader(client).readAll })).findings,
+    (await fullReport({ swarm: await readForReport(client), host, readLogs: new LogReader(client).readAll })).problems,
   );
 }
 

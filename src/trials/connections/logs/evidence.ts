@@ -4,10 +4,10 @@ import type { Service } from '../../../api';
 import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
 import { english, say } from '../../../formats/message';
-import { shortList } from '../../../observation/finding';
 import type { RepeatedError } from '../../../observation/logged-errors';
 import type { ReadLogs } from '../../../observation/logs';
 import { logRequestOf } from '../../../observation/logs';
+import { shortList } from '../../../observation/swarm-problem';
 import type { TriedConnection } from '../connection';
 import { connectionKey } from '../connection';
 import type { RouteAnswers, RouteVerdict } from './answers';
@@ -127,7 +127,7 @@ export async function withLogEvidence(
     };
   });
 
-  // The finding about a faulty proxy has said why it complains, and one about a route has the errors that rose with it.
+  // The problem about a faulty proxy has said why it complains, and one about a route has the errors that rose with it.
   const faulty = new Set(
     corrected.flatMap(
       ({ result, fault }) => (result === 'fails' && fault?.kind !== 'networks' && fault?.service) || [],

@@ -132,7 +132,7 @@ describe("a client's repeated line", () => {
     expect((await judge([{ ...toDb, port: 80 }], { web: repeats('ECONNREFUSED mail:25') })).results).toEqual(['works']);
   });
 
-  it('is left to the finding of a server that has no task', async () => {
+  it('is left to the problem of a server that has no task', async () => {
     expect((await judge([toDb], { web: repeats(refused), db: { logs: [] } })).results).toEqual(['works']);
   });
 

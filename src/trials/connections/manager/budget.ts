@@ -1,8 +1,8 @@
 import { shownText } from '../../../formats/credentials';
 import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
-import { verbatim } from '../../../observation/finding';
 import { NoAnswer, withTimeout } from '../../../observation/requests';
+import { verbatim } from '../../../observation/swarm-problem';
 
 /** Runs requests that a report can do without. Each has a timeout, and none starts once their common time is up. */
 export interface Budget {

@@ -23,8 +23,8 @@ async function swarmAfter(...steps: readonly Step[]) {
 }
 
 async function reportOn(client: EngineClient, stack?: string) {
-  const { findings, unchecked } = await fullReport({ swarm: await readForReport(client, { stack }), stack, host });
-  return { found: troubles(findings), unchecked: unchecked.map(english).join('\n') };
+  const { problems, unchecked } = await fullReport({ swarm: await readForReport(client, { stack }), stack, host });
+  return { found: troubles(problems), unchecked: unchecked.map(english).join('\n') };
 }
 
 const storeFiles =
@@ -65,7 +65,7 @@ describe('a Traefik in a plain container', () => {
     expect((await reportOn(swarm.client)).found).toEqual([]);
   });
 
-  it("is a finding when it isn't on its servers' network", async () => {
+  it("is a problem when it isn't on its servers' network", async () => {
     const swarm = await swarmAfter(deploy('shop', shop()), traefikFiles(80), traefik.replace('edge', 'bridge'));
     expect((await reportOn(swarm.client, 'shop')).found).toEqual([expect.stringContaining('share no network')]);
 
@@ -181,9 +181,9 @@ describe('a name with several owners', () => {
       ...['blog', 'forum'].map((name) => owners['a container of Compose'](name, 'forum-pw')),
       client,
     );
-    const { findings } = await fullReport({ swarm: await readForReport(swarm.client, {}), host });
+    const { problems } = await fullReport({ swarm: await readForReport(swarm.client, {}), host });
 
-    expect(findings.map(({ fix }) => fix && english(fix)).join()).toContain('such as forum-db,');
+    expect(problems.map(({ fix }) => fix && english(fix)).join()).toContain('such as forum-db,');
   });
 
   it('passes if the user gave it to servers that all accept the client', async () => {

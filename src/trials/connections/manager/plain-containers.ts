@@ -3,8 +3,8 @@ import type { ContainerInspect, ContainerSummary, Mount, NetworkResource, PortCo
 import type { EngineClient } from '../../../client/engine-client';
 import { groupBy, isRecord } from '../../../formats/collections';
 import { say } from '../../../formats/message';
-import { shortList } from '../../../observation/finding';
 import { forEachConcurrently } from '../../../observation/requests';
+import { shortList } from '../../../observation/swarm-problem';
 import type { ManagerFacts, PlainContainer } from '../../../stack/checks/cluster/manager-facts';
 import { composeProjectLabel, composeServiceLabel } from '../name-owners';
 import type { Budget } from './budget';

@@ -125,7 +125,7 @@ describe('all tools agree on where a mount keeps its data', () => {
     const checked = checkStacks([{ stack: load(stackOn()), name: 's' }], { cluster });
     const planned = await plan(stackOn(3), cluster);
     const forecast = await forecastRequests({ cluster, requests: [drain], host });
-    const { findings } = reportOfSnapshot(moved);
+    const { problems } = reportOfSnapshot(moved);
     const { losses } = await whatIf({ cluster, host });
 
     const codeOf = ({ severity, code }: { severity: string; code: string }) => `${severity} ${code}`;
@@ -138,7 +138,7 @@ describe('all tools agree on where a mount keeps its data', () => {
         .map(codeOf),
       plan: levelsOf(planned, name),
       forecast: levelsOf(forecast, name),
-      doctor: findings
+      doctor: problems
         .filter(isOwn)
         .filter(({ subject }) => subject.name === `s_${name}`)
         .map(codeOf),
@@ -232,7 +232,7 @@ it('doctor warns of database replicas with separate data, unless their spec sets
     web: { ...app('data:/data'), ...two },
   });
 
-  const found = reportOfSnapshot(cluster).findings.filter(({ code }) => code === 'split-data');
+  const found = reportOfSnapshot(cluster).problems.filter(({ code }) => code === 'split-data');
   expect(found.map(({ severity, message }) => `${severity} ${english(message)}`)).toEqual([
     expect.stringMatching(/^warning The service s_split .* swarm-\d, swarm-\d/),
   ]);
@@ -255,7 +255,7 @@ it('check and doctor report a volume once if its services run on different nodes
 
   const found = [
     ...checkStacks([{ stack: load(services), name: 's' }], { cluster }),
-    ...reportOfSnapshot(cluster).findings,
+    ...reportOfSnapshot(cluster).problems,
   ];
   expect(
     found

@@ -2,8 +2,8 @@
 import type { FileLine } from '../../../formats/file-line';
 import { say } from '../../../formats/message';
 import { inVariable } from '../../../formats/place';
-import { verbatim } from '../../../observation/finding';
 import type { PlannedRollout, RolloutTask } from '../../../observation/rollout';
+import { verbatim } from '../../../observation/swarm-problem';
 import type { Gate } from '../../../problems/gate';
 import type { Problem } from '../../../problems/problem';
 import { causeOf } from '../../../rules/codes';

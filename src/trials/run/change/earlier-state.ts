@@ -1,7 +1,7 @@
 // Makes a copy run the stacks as they were before a change, so that it stands for the user's swarm.
 import type { LabFiles } from '../../../api';
 import { say } from '../../../formats/message';
-import { shortList } from '../../../observation/finding';
+import { shortList } from '../../../observation/swarm-problem';
 import { sameSpec } from '../../../simulation/swarm/orchestrator/spec-equality';
 import type { ClusterView } from '../../../stack/checks';
 import type { ComposeConfig } from '../../../stack/compose/types';

@@ -1,7 +1,7 @@
 // Handles the failures that example values cause before any task starts, where no second trial can get past them.
 
 import { say } from '../../../formats/message';
-import { shortList } from '../../../observation/finding';
+import { shortList } from '../../../observation/swarm-problem';
 import type { Problem } from '../../../problems/problem';
 import { firstService } from '../../../problems/problem';
 import { doubtOf } from '../../../rules/on-copy';

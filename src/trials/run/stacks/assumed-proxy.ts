@@ -1,5 +1,5 @@
 // Without a swarm, a Traefik that is missing or doesn't run is a prerequisite, like an external network.
-import { shortList } from '../../../observation/finding';
+import { shortList } from '../../../observation/swarm-problem';
 import { loadStack } from '../../../stack/compose/load';
 import type { ComposeConfig, ComposeService } from '../../../stack/compose/types';
 import { scopedName } from '../../../stack/convert/namespace';

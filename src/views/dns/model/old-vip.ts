@@ -3,7 +3,7 @@
 import { t } from '../../model/l10n';
 import type { Cause, Target } from '../protocol';
 import { lookUpNameFix } from './causes';
-import type { QueryContext } from './finding';
+import type { QueryContext } from './explanation';
 
 /**
  * Marks an address that has no owner, although a name resolves to it on one of the container's overlay networks. Only a

@@ -2,9 +2,9 @@ import type { LabHttpResponse } from '../../../api';
 import { outcomeText } from '../../model/http-outcome';
 import { t } from '../../model/l10n';
 import { termHovers } from '../../model/terms';
-import type { Cause, Finding, Question } from '../protocol';
+import type { Cause, Explanation, Question } from '../protocol';
 import { troubleCauses } from './causes';
-import type { QueryContext } from './finding';
+import type { QueryContext } from './explanation';
 import { findMapCause } from './map-cause';
 import { formatQueryInput } from './query-input';
 
@@ -13,11 +13,11 @@ import { formatQueryInput } from './query-input';
  * sent.
  */
 export function withPort(
-  finding: Finding,
+  finding: Explanation,
   question: Question,
   response: LabHttpResponse | undefined,
   { asker, directory }: QueryContext,
-): Finding {
+): Explanation {
   const { name, port, path } = question;
   const typed = formatQueryInput({ host: name, port, path });
   const isAnswered = response?.outcome === 'answer' && (path === undefined || (response.status ?? 0) < 400);

@@ -1,7 +1,7 @@
-import type { Finding, Target } from '../protocol';
+import type { Explanation, Target } from '../protocol';
 
 /** Returns the final targets of a DNS answer, with each VIP replaced by the tasks behind it. */
-export const finalTargets = (finding: Finding | undefined): Target[] =>
+export const finalTargets = (finding: Explanation | undefined): Target[] =>
   finding?.targets.flatMap((target) => target.behind ?? target) ?? [];
 
 export function targetsMissingFrom(others: readonly Target[], targets: readonly Target[]): Target[] {

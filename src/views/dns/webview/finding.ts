@@ -2,7 +2,7 @@
 
 import { make, say } from '../../webview/dom';
 import { finalTargets, targetsMissingFrom } from '../model/targets';
-import type { Answer, Cause, Finding, Fix, Target } from '../protocol';
+import type { Answer, Cause, Explanation, Fix, Target } from '../protocol';
 
 export interface FixRunner {
   readonly readOnly: boolean;
@@ -46,7 +46,7 @@ export function answerView(
 }
 
 export function findingView(
-  finding: Finding,
+  finding: Explanation,
   title: string,
   fixer: FixRunner,
   added: readonly Target[] = [],
@@ -86,7 +86,7 @@ function taskLabel(targets: readonly Target[]): HTMLElement[] {
   return [Object.assign(make('small', 'term', say('tasks')), { title: say('taskHover') })];
 }
 
-function diagram({ name, from, targets }: Finding, added: ReadonlySet<Target>): HTMLElement {
+function diagram({ name, from, targets }: Explanation, added: ReadonlySet<Target>): HTMLElement {
   const taskView = (task: Target) => {
     const view = targetView(task, task.node);
     view.classList.toggle('new', added.has(task));
@@ -135,7 +135,7 @@ export function truncatedList(
   return view;
 }
 
-export const ownersIn = (finding: Finding | undefined): Owners =>
+export const ownersIn = (finding: Explanation | undefined): Owners =>
   new Map(finding?.targets.map(({ address, owner }) => [address, owner]));
 
 /** Fills an element with text. CSS shows the owner beside each address, so copied text stays exact. */

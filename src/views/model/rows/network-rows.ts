@@ -1,6 +1,6 @@
 import type { NetworkResource, Service, Task } from '../../../api';
 import { capitalized } from '../../../formats/words';
-import { shortList } from '../../../observation/finding';
+import { shortList } from '../../../observation/swarm-problem';
 import type { ClusterModel } from '../cluster-model';
 import { t } from '../l10n';
 import { escapeMarkdown, factsMarkdown } from '../markdown';

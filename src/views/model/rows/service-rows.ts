@@ -1,8 +1,8 @@
 import type { Service } from '../../../api';
 import type { ServiceState } from '../../../diagnosis';
 import { formatMessage } from '../../../formats/message';
-import { shortList } from '../../../observation/finding';
 import { isUpdating } from '../../../observation/observation';
+import { shortList } from '../../../observation/swarm-problem';
 import { withoutExitCount } from '../../../rules/tasks/failures';
 import { brokenHover, brokenRowText } from '../../connections/broken';
 import { assumedImageAdvice } from '../assumed-images';

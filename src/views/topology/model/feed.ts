@@ -1,6 +1,6 @@
 import type { NetworkResource, Node, Service, Task } from '../../../api';
 import { formatMessage } from '../../../formats/message';
-import { shortList } from '../../../observation/finding';
+import { shortList } from '../../../observation/swarm-problem';
 import { stackLabel } from '../../../stack/convert/namespace';
 import type { ClusterModel } from '../../model/cluster-model';
 import type { Change, ClusterState } from '../../model/cluster-state';

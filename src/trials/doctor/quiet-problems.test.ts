@@ -22,15 +22,15 @@ async function reportWith(Env: string[]): Promise<Examination> {
   return reportOf(await readForReport(client));
 }
 
-const severityOf = ({ findings }: Examination, code: string) =>
-  findings.find((finding) => finding.code === code)?.severity;
+const severityOf = ({ problems }: Examination, code: string) =>
+  problems.find((problem) => problem.code === code)?.severity;
 
 it('an ambiguous name is a note until a service uses it', async () => {
   expect(severityOf(await reportWith(['API=http://shop_app']), 'ambiguous-name')).toBe('note');
   expect(severityOf(await reportWith(['API=http://app']), 'ambiguous-name')).toBe('warning');
 });
 
-it('a finding can be ignored by any code of its cause, but a wait keeps its errors', async () => {
+it('a problem can be ignored by any code of its cause, but a wait keeps its errors', async () => {
   const report = withFailure(await reportWith([]), 'probe', new Error('no image'));
   const left = (codes: string[], keepsErrors = false) =>
     ['ambiguous-name', 'probe-failed'].filter((code) =>

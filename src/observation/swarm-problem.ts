@@ -66,8 +66,8 @@ export interface Unchecked extends Message {
 export const standingLimit = (topic: Message, line: Message): Unchecked => ({ ...line, topic });
 
 export interface Diagnosis {
-  /** The findings, with errors first and notes last. */
-  readonly findings: readonly SwarmProblem[];
+  /** The problems, with errors first and notes last. */
+  readonly problems: readonly SwarmProblem[];
   /** The checks that couldn't be made, each with a way for the user to make it. */
   readonly unchecked: readonly Unchecked[];
 }

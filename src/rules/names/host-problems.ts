@@ -1,4 +1,4 @@
-// Places a finding and its fix at a host name.
+// Places a problem and its fix at a host name.
 
 import type { Message } from '../../formats/message';
 import type { Fix } from '../../problems/fix';

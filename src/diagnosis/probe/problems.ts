@@ -2,10 +2,10 @@
 
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
-import type { SwarmProblem } from '../../observation/finding';
-import { aboutNode, hostnameOf, shortList, theSwarm } from '../../observation/finding';
 import type { BrokenPaths } from '../../observation/probed';
 import { pathFailures } from '../../observation/probed';
+import type { SwarmProblem } from '../../observation/swarm-problem';
+import { aboutNode, hostnameOf, shortList, theSwarm } from '../../observation/swarm-problem';
 import { agreeOnEncryption } from '../../rules/nodes/engine-fault';
 import { runProbeRules } from '../run-rules';
 import type { Pings } from './ping';

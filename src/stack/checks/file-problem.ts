@@ -11,7 +11,7 @@ export interface TextRange {
   readonly end: number;
 }
 
-/** A finding about a stack file, reported before deployment. */
+/** A problem about a stack file, reported before deployment. */
 export interface FileProblem extends Problem {
   readonly kind: 'file';
   readonly stack: string;
@@ -32,11 +32,11 @@ export interface FileProblem extends Problem {
     readonly message: Message;
     readonly entry?: string;
   }[];
-  /** The key of the service, network, volume, secret or config that the finding concerns. */
+  /** The key of the service, network, volume, secret or config that the problem concerns. */
   readonly entry?: string;
   /** The keys of its setting within a service, if it has one. */
   readonly setting?: readonly string[];
-  /** The host name that the finding concerns, as the file spells it. */
+  /** The host name that the problem concerns, as the file spells it. */
   readonly host?: string;
   /**
    * Problems with the same code and `key` share a cause, and are shown as one message. The default key is the message.
@@ -47,7 +47,7 @@ export interface FileProblem extends Problem {
   readonly isGeneral: boolean;
   /** True if Docker refuses the file for it, so that no comment can silence it. */
   readonly isRefusal?: boolean;
-  /** True if the finding depends on the target cluster. */
+  /** True if the problem depends on the target cluster. */
   readonly isAboutCluster: boolean;
 }
 

@@ -1,6 +1,6 @@
 import { stringify } from 'yaml';
 import { readCluster } from '../../../stack/checks/cluster/read-cluster';
-import { english } from '../../../stack/checks/diagnostic';
+import { english } from '../../../stack/checks/file-problem';
 import { loadStack } from '../../../stack/compose/load';
 import { editsOf } from '../../../stack/fixes/testing/stacks';
 import { applyEdits } from '../../../stack/fixes/text-edits';
@@ -19,8 +19,8 @@ export interface Surroundings extends Pick<CheckOptions, 'engine' | 'images' | '
 const load = (name: string, text: string) =>
   loadStack({ files: [{ name, text }], folder: '/repo', env: {}, keepUnset: true });
 
-/** Checks a stack, and returns its findings with one code. `fixed` is the file after the first quick fix. */
-export function findingsOf(code: string, stack: object, surroundings: Surroundings = {}) {
+/** Checks a stack, and returns its problems with one code. `fixed` is the file after the first quick fix. */
+export function problemsOf(code: string, stack: object, surroundings: Surroundings = {}) {
   const { files = {}, cluster, beside = [], ...options } = surroundings;
   const text = stringify(stack, { aliasDuplicateObjects: false, lineWidth: 0 });
   const contents = new Map(Object.entries(files).map(([name, content]) => [`/repo/${name}`, btoa(content)]));
@@ -37,7 +37,7 @@ export function findingsOf(code: string, stack: object, surroundings: Surroundin
   });
 
   return found
-    .filter((finding) => finding.code === code)
+    .filter((problem) => problem.code === code)
     .map(({ severity, message, range, fixes }) => {
       const [fix] = fixes;
       return {
@@ -49,7 +49,7 @@ export function findingsOf(code: string, stack: object, surroundings: Surroundin
     });
 }
 
-export const severitiesOf = (...args: Parameters<typeof findingsOf>) =>
-  findingsOf(...args).map(({ severity }) => severity);
+export const severitiesOf = (...args: Parameters<typeof problemsOf>) =>
+  problemsOf(...args).map(({ severity }) => severity);
 
-export const isReported = (...args: Parameters<typeof findingsOf>): boolean => findingsOf(...args).length > 0;
+export const isReported = (...args: Parameters<typeof problemsOf>): boolean => problemsOf(...args).length > 0;

@@ -2,7 +2,7 @@
 import type { DnsReply, LabDnsResponse } from '../../../api';
 import { t } from '../../model/l10n';
 import { byName } from '../../model/rows/rows';
-import type { Asker, Cause, Finding, Question, Target } from '../protocol';
+import type { Asker, Cause, Explanation, Question, Target } from '../protocol';
 import { missingGossipCause, noRunningTaskCause, troubleCauses, unknownNameCause } from './causes';
 import { questionName } from './dig';
 import type { Directory } from './directory';
@@ -30,7 +30,7 @@ export async function explainDnsReply(
   question: Pick<Question, 'name' | 'type'>,
   { reply, troubles, recordsOverUdp }: { readonly reply: Reply } & Pick<LabDnsResponse, 'troubles' | 'recordsOverUdp'>,
   view: QueryContext,
-): Promise<Finding> {
+): Promise<Explanation> {
   const { name, type } = question;
   const data = reply.silent ? [] : reply.answers.map((record) => record.data);
   const known = troubleCauses(troubles);
@@ -67,7 +67,7 @@ function describeTruncation({ flags }: Reply, recordsOverUdp: number | undefined
   return flags?.tc ? [retry, limit] : [retry];
 }
 
-type Part = Pick<Finding, 'sentence' | 'targets' | 'causes'>;
+type Part = Pick<Explanation, 'sentence' | 'targets' | 'causes'>;
 
 /** Finds the owners of addresses. Managers list only tasks, so other containers need a reverse lookup. */
 export async function findAddressOwners(

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { ServiceSpec } from '../../api';
 import type { SwarmProblem } from '../../diagnosis';
 import { english, say } from '../../formats/message';
-import { aboutService } from '../../observation/finding';
-import { mergeRunningMistakes } from '../analysis/merge-running';
+import { aboutService } from '../../observation/swarm-problem';
+import { mergeSpecProblems } from '../analysis/merge-running';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import { managerWith, serviceOf } from '../connections/manager/testing/facts';
@@ -16,7 +16,7 @@ import { withRivals } from './repair-scope';
 import type { Examination } from './report';
 import { reportOf } from './report';
 
-const finding = (
+const problem = (
   code: SwarmProblem['code'],
   name: string,
   severity: SwarmProblem['severity'] = 'warning',
@@ -52,13 +52,13 @@ describe('broken connections', () => {
   it.each([
     [2, /^Affects: shop_web → db:1 \(URL\); shop_web → db:2 \(URL\)$/],
     [12, /db:10 \(URL\); and 2 more$/],
-  ])('are listed in one finding: %i', (length, line) => {
+  ])('are listed in one problem: %i', (length, line) => {
     const [own] = found(Array.from({ length }, (_, index) => broken('shop_web', 'db', { port: index + 1 })));
     expect(own && english(own.message)).toBe(`${length} connections fail. db is deaf.`);
     expect(own?.evidence.map(english)[0]).toMatch(line);
   });
 
-  it('add no finding if the server has no task, which has its own', () => {
+  it('add no problem if the server has no task, which has its own', () => {
     expect(found([broken('shop_web', 'shop_db', { code: 'no-task' })])).toEqual([]);
   });
 
@@ -66,19 +66,19 @@ describe('broken connections', () => {
     const one = broken('shop_web', 'db');
     const [crash] = found(
       [one],
-      [finding('crash-loop', 'shop_web', 'error')],
+      [problem('crash-loop', 'shop_web', 'error')],
       new Map([[connectionKey(one), say('Log')]]),
     );
     expect(crash?.evidence.map(english)).toEqual([expect.stringMatching(/^A connection fails: shop_web/)]);
   });
 
-  it("replace check's finding about the service at fault, but only if they fail", () => {
-    const mistakes = ['gate', 'other'].map(
+  it("replace check's problem about the service at fault, but only if they fail", () => {
+    const specProblems = ['gate', 'other'].map(
       (name) => ({ code: 'old-client', severity: 'warning', services: [name], message: say('') }) as const,
     );
     const one = broken('shop_web', 'db', { kind: 'route', fault });
     const left = (tried: TriedConnection) =>
-      mergeRunningMistakes([], mistakes, [tried], []).flatMap(({ services }) => services);
+      mergeSpecProblems([], specProblems, [tried], []).flatMap(({ services }) => services);
     expect(left(one)).toEqual(['other']);
     expect(left({ ...one, result: 'not checked' })).toEqual(['gate', 'other']);
   });
@@ -88,12 +88,12 @@ describe('the report of a wait with steady tasks', () => {
   const basis = say('The status rests on the tasks.');
   const steady: Examination = {
     wait: { stack: 'shop', took: '30s', outcome: 'steady', excused: '', basis },
-    findings: [],
+    problems: [],
     unchecked: [],
   };
-  const examined = (faults: SwarmProblem[], isComplete = true, findings: SwarmProblem[] = []) =>
-    completeWait({ ...steady, findings }, [], { findings: faults, unchecked: [], lacksConnections: !isComplete });
-  const harm = finding('old-task', 'shop_web');
+  const examined = (faults: SwarmProblem[], isComplete = true, problems: SwarmProblem[] = []) =>
+    completeWait({ ...steady, problems }, [], { problems: faults, unchecked: [], lacksConnections: !isComplete });
+  const harm = problem('old-task', 'shop_web');
 
   it('says "well" only after a whole examination without harm', () => {
     expect(doctorText(examined([]))).toMatch(/^The stack shop is well/);
@@ -102,8 +102,8 @@ describe('the report of a wait with steady tasks', () => {
   });
 
   it('has each harm once, as a warning', () => {
-    const { findings } = examined([{ ...harm, severity: 'error' }], true, [harm, finding('old-task', 'shop_db')]);
-    expect(findings.map(({ severity, subject }) => `${severity} ${subject.name}`).sort()).toEqual([
+    const { problems } = examined([{ ...harm, severity: 'error' }], true, [harm, problem('old-task', 'shop_db')]);
+    expect(problems.map(({ severity, subject }) => `${severity} ${subject.name}`).sort()).toEqual([
       'warning shop_db',
       'warning shop_web',
     ]);
@@ -113,10 +113,10 @@ describe('the report of a wait with steady tasks', () => {
     ['error', gate('harm'), harm],
     ['warning', gate('failure'), harm],
     ['warning', gate('harm', 'old-task:web'), harm],
-    ['warning', gate('harm'), finding('crash-loop', 'shop_web')],
-    ['note', gate('harm'), finding('old-task', 'shop_web', 'note')],
+    ['warning', gate('harm'), problem('crash-loop', 'shop_web')],
+    ['note', gate('harm'), problem('old-task', 'shop_web', 'note')],
   ])('has the severity "%s" after the gate %j', (severity, own, found) => {
-    const { judgements, unchecked, status } = judgeSwarm({ ...steady, findings: [found] }, own, 'shop');
+    const { judgements, unchecked, status } = judgeSwarm({ ...steady, problems: [found] }, own, 'shop');
     expect(judgements.map(severityOf)).toEqual([severity]);
     expect({ status, unchecked }).toEqual(
       severity === 'error' ? { status: 1, unchecked: [] } : { status: 0, unchecked: [basis] },
@@ -124,7 +124,7 @@ describe('the report of a wait with steady tasks', () => {
   });
 
   it('prints the command of a fix on a line of its own', () => {
-    expect(doctorText({ ...steady, findings: [{ ...harm, command: 'docker stop a' }] })).toContain(
+    expect(doctorText({ ...steady, problems: [{ ...harm, command: 'docker stop a' }] })).toContain(
       'Solve it.\n    docker stop a\n',
     );
   });
