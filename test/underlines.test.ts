@@ -72,7 +72,7 @@ interface PlanJson {
   }[];
 }
 
-/** Saves the edit, and returns the plan's problems. A mistake in the files stands for its effect on the same line. */
+/** Saves the edit, and returns the plan's problems. One in the files stands for its effect on the same line. */
 async function planOf(folder: string, text: string) {
   fs.writeFileSync(path.join(folder, shop), text);
   const { out } = await run(plan, '--format=json', '--base', 'HEAD', folder);

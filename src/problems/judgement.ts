@@ -10,7 +10,7 @@ export type Level = (typeof levels)[number];
 /** `old`: the earlier side has the problem too. `unknown`: it may, but it can't show that. */
 export type Age = 'new' | 'old' | 'unknown';
 
-/** The exceptions that make a problem milder than its cause. `covered` is a mistake whose effect is judged for it. */
+/** The exceptions that make a problem milder than its cause. With `covered`, its effect is judged in its place. */
 export type Excuse =
   | 'silenced'
   | 'in-base'
@@ -40,7 +40,7 @@ export interface Judgement<One extends Problem = Problem> {
   readonly excuse?: Excuse | undefined;
   /** False if a report gives it no entry, except among the reasons of `--verbose`. */
   readonly isListed: boolean;
-  /** The mistakes in the files that are known to cause it. */
+  /** The problems in the files that are known to cause it. */
   readonly fileProblems?: readonly Problem[] | undefined;
   /** The comment that would accept just this harm. */
   readonly acceptingComment?: string | undefined;

@@ -236,7 +236,7 @@ describe('check --base', () => {
     expect(out + err).toContain('1 older problem remains.');
   });
 
-  it('takes a problem for old if a mistake of syntax has only hidden it', async () => {
+  it('takes a problem for old if a syntax error has only hidden it', async () => {
     const { check, write } = makeChange(one(`${old}  [`), one(old));
     expect((await check()).status).toBe(0);
 
@@ -324,7 +324,7 @@ it('an edit of a file that can’t be parsed on either side isn’t taken for no
   expect([status === 0, out.includes('nothing changes')], out).toEqual([false, false]);
 });
 
-it('a mistake isn’t fixed while Docker refuses the stack for it', async () => {
+it('a problem isn’t fixed while Docker refuses the stack for it', async () => {
   const site = (rule: string) =>
     one(web(`hostname: "{{.Task.Slot}"\n    deploy: {labels: ["traefik.http.routers.a.rule=${rule}(\`a.test\`)"]}`));
   const { out } = await makeChange(site('Host'), site('Hots')).plan();

@@ -73,10 +73,10 @@ export interface Cause extends FileRules, CopyRules, SwarmRules {
 
   /** The wider cause, whose codes silence and accept this one too. */
   readonly isCaseOf?: Cause;
-  /** The cause that a copy or a running swarm shows for this mistake in the files. The two are then one problem. */
+  /** The cause that a copy or a running swarm shows for this problem in the files. A report joins the two. */
   readonly leadsTo?: Cause;
 
-  /** True for a mistake in the form of a file, for which Docker may refuse it. */
+  /** True for a problem in the form of a file, for which Docker may refuse it. */
   readonly isAboutFile?: true;
   /** True if `convert` resolves it. */
   readonly isConvertible?: true;
@@ -93,12 +93,12 @@ export interface Cause extends FileRules, CopyRules, SwarmRules {
    * Then `keys` lists the service's keys whose change brings it in.
    */
   readonly stopsTasks?: { readonly symptom: Symptom; readonly keys?: readonly string[] };
-  /** True for a mistake in a spec that may be why a running service fails. */
+  /** True for a problem in a spec that may be why a running service fails. */
   readonly mayExplainFailure?: true;
   /** True if tasks end, or don't become ready. */
   readonly isTaskFailure?: true;
   /**
-   * What the mistake means in the spec of a running service. By default, its errors and warnings become notes.
+   * The problem's meaning in the spec of a running service. By default, its errors and warnings become notes.
    * - `settled`: it is left out, because the deployment or the tasks have already shown whether it is real.
    * - `risks-data`: its notes count too, because there is data to lose.
    * - `harms-requests`: it stays a warning, because requests suffer although all tasks run.

@@ -7,7 +7,7 @@ import { openInWorkspace, projectDiskOf } from '../stack-files/projects';
 import { pathOfUri } from '../stacks/files';
 import { trials } from '../thread/trials';
 
-/** Returns undefined if nothing can silence a problem. The editor underlines a project file's mistake in that file. */
+/** Returns undefined if nothing can silence a problem. The editor underlines a project file's errors in that file. */
 async function openWorkspace(signal: AbortSignal) {
   const uris = vscode.workspace.workspaceFolders?.map(({ uri }) => uri) ?? [];
   const [near] = uris;

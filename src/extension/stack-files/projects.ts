@@ -54,11 +54,11 @@ export async function openInWorkspace(
   return trials.run('openProject', { ...request, workspace }, projectDiskOf(near, signal));
 }
 
-/** Reads the project file in or above a file's folder. Throws if it has a mistake. */
+/** Reads the project file in or above a file's folder. Throws if it has a problem. */
 export const projectAbove = (file: vscode.Uri): Promise<Project | undefined> =>
   projectOfFile(pathOfUri(file), projectDiskOf(file), true);
 
-/** Reads the project files of the workspace, except those with mistakes. */
+/** Reads the project files of the workspace, except those with problems. */
 export async function workspaceProjects(): Promise<{ readonly uri: vscode.Uri; readonly project: Project }[]> {
   const found = [];
   for (const uri of await vscode.workspace.findFiles(projectFilePattern, '**/node_modules/**', 100)) {
@@ -87,7 +87,7 @@ export function originInProject(project: Project | undefined, file: vscode.Uri, 
   };
 }
 
-/** Caches the project of each open file. A project file with a mistake counts as none. */
+/** Caches the project of each open file. A project file with a problem counts as none. */
 export class StackProjects implements vscode.Disposable {
   readonly #reading = new Map<string, Promise<Project | undefined>>();
   readonly #names = new Map<string, readonly string[]>();

@@ -157,7 +157,7 @@ export class StackUnderlines implements vscode.Disposable {
       const own = one.fileProblem && fileProblemKey(one.fileProblem);
       if (own === undefined || !kept.has(own)) return [];
 
-      // Only the trial knows the comment that accepts a mistake's harm.
+      // Only the trial knows the comment that accepts the harm of a problem in the file.
       const effects = problems.filter((effect) => effect.fileProblemKeys.includes(own) && !ofTrial.includes(effect));
       return [
         one,

@@ -132,7 +132,7 @@ function correctionText(stacks: readonly AnalysedStack[], isComparison: boolean)
     .join('');
 }
 
-/** Opens what it can. A folder without a stack, or a project file with a mistake, gives an error. */
+/** Opens what it can. A folder without a stack, or an invalid project file, gives an error. */
 async function openEach(request: OpenRequest, { base }: Values) {
   const errors = new Set<string>();
   const onError = (error: unknown) => void errors.add(messageOf(error));

@@ -41,7 +41,7 @@ function region(files: Documents, file: string, range: { readonly start: number;
 
 const severityStyles = { error: 'bad', warning: 'warn', note: 'quiet' } as const;
 
-/** Formats each diagnostic on one line, as compilers do, followed by its first fix. */
+/** Formats each problem on one line, as compilers do, followed by its first fix. */
 function text(all: readonly FileProblem[], files: Documents, style: TextStyle = {}): string {
   const { palette = plainPalette } = style;
   const { problems, tally, counts } = reportOfFiles(all, style);
@@ -114,7 +114,7 @@ function fixed(files: Documents, own: string, fix: Fix) {
   return { title: english(redactedTitle(document, fix.title)), file, isSafe: fix.isSafe ?? false, edits };
 }
 
-/** Formats diagnostics as SARIF 2.1.0, which code hosts show beside the changed lines. */
+/** Formats problems as SARIF 2.1.0, which code hosts show beside the changed lines. */
 function sarif(found: readonly FileProblem[], files: Documents): string {
   const codes = [...new Set(found.map((problem) => problem.code))].sort();
   const rules = codes.map((code) => ({

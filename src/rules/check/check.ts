@@ -59,7 +59,7 @@ export interface CheckOptions {
 }
 
 /**
- * Checks stacks before deployment and returns diagnostics in file order. Stacks checked together are assumed to share a
+ * Checks stacks before deployment and returns problems in file order. Stacks checked together are assumed to share a
  * cluster, but not to be deployed at the same time.
  */
 export function checkStacks(stacks: readonly StackToCheck[], options: CheckOptions = {}): FileProblem[] {
@@ -177,7 +177,7 @@ function dependsOnUnreadEntries(view: StackView, problem: FileProblem): boolean 
   return key === 'extends' && places.some(({ entry = '' }) => view.has(['services', entry, key]));
 }
 
-/** Removes duplicates: an anchor repeats a mistake in several services, and a base file in several stacks. */
+/** Removes duplicates: an anchor repeats a problem in several services, and a base file in several stacks. */
 export function distinctProblems(found: readonly FileProblem[]): FileProblem[] {
   const keyOf = ({ file, range, code, message }: FileProblem) => JSON.stringify([file, range, code, message]);
   return [...new Map(found.map((problem) => [keyOf(problem), problem])).values()];

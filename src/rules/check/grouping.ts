@@ -5,12 +5,12 @@ import type { FileProblem, Message } from '../../stack/checks/file-problem';
 import { say } from '../../stack/checks/file-problem';
 import { causeOf } from '../codes';
 
-/** A diagnostic that stands for all problems with the same cause. */
+/** A problem that stands for all others with the same cause. */
 export interface MergedProblem extends FileProblem {
   readonly repeats: readonly FileProblem[];
 }
 
-/** Merges a file's problems that share a cause into one diagnostic, at the first problem's position. */
+/** Merges a file's problems that share a cause into one, at the position of the first. */
 export function groupProblems(found: readonly FileProblem[]): MergedProblem[] {
   const groups = groupBy(found, (problem) =>
     [problem.file, problem.code, problem.severity, problem.isAboutCluster, reasonOf(problem)].join('\0'),

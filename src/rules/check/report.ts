@@ -13,7 +13,7 @@ import type { Cause } from '../cause';
 import { codeIn } from '../cause';
 
 export interface Details {
-  /** If true, the diagnostic underlines the entry's key instead of its value. */
+  /** If true, the editor underlines the entry's key instead of its value. */
   readonly key?: boolean;
   readonly part?: { readonly offset: number; readonly length: number };
   readonly range?: TextRange;

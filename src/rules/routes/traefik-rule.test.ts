@@ -16,7 +16,7 @@ it.each([
   'Host(`a.test`) and Path(`/`) && ?',
   'PathPrefix(`api/?`)',
   'Host(`wiki.?`',
-])('the mistake in %s is reported, with or without the value', (rule) => {
+])('the problem in %s is reported, with or without the value', (rule) => {
   expect(['test', ...unknownParts].filter((part) => !isRefused(rule.replace('?', part)))).toEqual([]);
 });
 

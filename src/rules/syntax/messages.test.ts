@@ -33,7 +33,7 @@ it.each([
 it.each([
   [6, /: s1, s2, s3, s4, s5\.$/],
   [7, /: s1, s2, s3, s4, s5, …\.$/],
-])('a mistake in %i services names at most five repeats', (count, ending) => {
+])('a problem in %i services names at most five repeats', (count, ending) => {
   const lines = Array.from({ length: count }, (_, index) => `  s${index}: {image: nginx, colour: red}\n`);
   const groups = groupProblems(check(`services:\n${lines.join('')}`));
 

@@ -28,7 +28,7 @@ const operators = new Set(['||', '&&', '|', ';']);
 
 /** Reports health checks in list form that don't run the intended command (ORCH-119). */
 function checkHealthCommands({ view }: FileFacts, report: Report): void {
-  // The merge joins the lists of several files, which is a mistake of its own.
+  // The merge joins the lists of several files, which is a problem of its own.
   for (const layer of view.layers) checkFile(layer, report);
 }
 

@@ -11,7 +11,7 @@ export interface TextRange {
   readonly end: number;
 }
 
-/** A problem about a stack file, reported before deployment. */
+/** A problem in a stack file, reported before deployment. */
 export interface FileProblem extends Problem {
   readonly kind: 'file';
   readonly stack: string;

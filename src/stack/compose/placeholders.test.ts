@@ -47,13 +47,13 @@ it('a placeholder in a key and its uses get the same name', () => {
   expect([config.networks, config.services.web?.networks ?? {}].flatMap(Object.keys)).toEqual(['a-stage', 'a-stage']);
 });
 
-it('a misspelt key is a mistake although its value is unknown', () => {
+it('a misspelt key is a problem although its value is unknown', () => {
   expect(load('deploy: {replicas: {{ n }} }').refusal).toBeUndefined();
   expect(load('ulimits: {nofile: {{ n }} }').refusal).toBeUndefined();
   expect(load('deploy: {replikas: {{ n }} }').refusal).toContain('replikas');
 });
 
-it('a mistake in a template keeps its place', () => {
+it('a problem in a template keeps its place', () => {
   const lines = 'user: {{ user }}\n    prots: []';
   const loaded = load(lines);
 

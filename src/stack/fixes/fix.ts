@@ -28,7 +28,7 @@ export function editFix({ name, document }: StackSource, title: Message, edit: (
 
 export const markSafe = (fix: Fix, isSafe = true): Fix => (isSafe ? { ...fix, isSafe } : fix);
 
-/** Corrects a mistake at a path. If all users of an anchor have an equal `mistake`, `edit` runs for each of them. */
+/** Corrects a problem at a path. If all users of an anchor have an equal `problemKey`, `edit` runs for each of them. */
 export function correctionFix(
   { name, document }: StackSource,
   path: Path,

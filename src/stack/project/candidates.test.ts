@@ -219,7 +219,7 @@ describe('two files on a command line', () => {
     ['the second lacks its network', { 'a/stack.yml': stack, 'b/stack.yml': stackOf('db', 'networks: [back]') }, 1],
     ['the second lacks its volume', { 'a/stack.yml': stack, 'b/stack.yml': withVolume }, 1],
     ['the second has its volume', { 'a/stack.yml': stack, 'b/stack.yml': `${withVolume}volumes: {data: {}}` }, 2],
-    ['the second has a mistake', { 'a/stack.yml': stack, 'b/stack.yml': 'services: [' }, 2],
+    ['the second has a problem', { 'a/stack.yml': stack, 'b/stack.yml': 'services: [' }, 2],
     ['the second is named for production', { 'x/a/shop.yml': stack, 'x/b/prod.yml': stack }, 1],
     ['that one is far away', { 'x/a/shop.yml': stack, 'y/b/prod.yml': stack }, 2],
   ])('are told apart if %s', async (_, files, count) => {

@@ -65,10 +65,10 @@ describe('a file beside a stack', () => {
     ['among few parts', 'read', file(placed), { 'b/compose.yml': override, 'c/compose.yml': override }],
     ['that a pipeline mends', 'template', file('cpus: 1'), script('yq x a/compose.yml | GO - a')],
     ['that is sound before its pipeline', 'read', file(), script('yq x a/compose.yml | GO - a')],
-    ['with a mistake that envsubst leaves', 'read', file('prots: []'), script('envsubst < a/compose.yml | GO - a')],
+    ['with a problem that envsubst leaves', 'read', file('prots: []'), script('envsubst < a/compose.yml | GO - a')],
     ['with a key that envsubst fills in', 'template', file('', '$NAME'), script('envsubst < a/compose.yml | GO - a')],
     [
-      'with placeholders and a mistake that filling them in leaves',
+      'with placeholders and a problem that filling them in leaves',
       'read',
       file('user: "{{ user }}", prots: []'),
       script('sed -i x a/compose.yml; GO a/compose.yml a'),

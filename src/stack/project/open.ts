@@ -59,7 +59,7 @@ export interface FolderProject extends Project {
 /** True if nothing shows that a stack is deployed. Its problems are then at most doubts. */
 export const isUnsure = ({ evidence, isNamed }: OpenedStack): boolean => evidence?.level === 'guessed' && !isNamed;
 
-/** Throws for a mistake in a project file, and if a folder is above the search's limit. */
+/** Throws for a problem in a project file, and if a folder is above the search's limit. */
 export async function openProject(request: OpenRequest, disk: ProjectDisk): Promise<OpenedProject> {
   const { exactFiles = [], files = [], name, workspace = [] } = request;
   const finder = new ProjectFinder(disk, workspace);
@@ -81,7 +81,7 @@ export async function openProject(request: OpenRequest, disk: ProjectDisk): Prom
   choices.push(...chooseInFolders(folders, request));
 
   const projects = new Set([...choices.map(({ stack }) => stack.project), ...folders]);
-  // A mistake in another folder of the workspace is reported there.
+  // A problem in another folder of the workspace is reported there.
   for (const folder of workspace) projects.add(await finder.inFolder(folder).catch(() => undefined));
 
   const taken = new Set(choices.flatMap(({ inPlaceOf }) => inPlaceOf.map(keyOf)));

@@ -35,7 +35,7 @@ export interface ProjectFile {
   readonly exclude: readonly string[];
   /** Only the rules know which codes exist, so their places are kept for a later message. */
   readonly ignore: readonly { readonly code: string; readonly place: ReadProblem['place'] }[];
-  /** The named files that are missing, which is no mistake because `.gitignore` covers them. */
+  /** The named files that are missing, which isn't a problem because `.gitignore` covers them. */
   readonly absent: ReadonlySet<string>;
   readonly problems: readonly ReadProblem[];
 }
@@ -60,7 +60,7 @@ const stackName = /^[a-z0-9][\w-]*$/i;
 const address = /^[a-z][\w+.-]+:\/\//i;
 const notRelative = /^(?:[\\/~]|[a-z]:)/i;
 
-/** Parses a project file in the repository `root`. Never throws: mistakes are returned with their places. */
+/** Parses a project file in the repository `root`. It never throws, and returns the problems with their places. */
 export async function readProjectFile(
   path: string,
   text: string,
@@ -196,7 +196,7 @@ export function placeInProjectFile(
   return `${path}:${line}:${column}`;
 }
 
-/** The mistakes of a project file. Each line of the message starts with `FILE:LINE:COLUMN`. */
+/** The problems of a project file. Each line of the message starts with `FILE:LINE:COLUMN`. */
 export class ProjectFileError extends Error {
   constructor(readonly file: Pick<ProjectFile, 'path' | 'document' | 'problems' | 'images'>) {
     super(file.problems.map(({ place, message }) => `${placeInProjectFile(file, place)}: ${message}`).join('\n'));

@@ -15,7 +15,7 @@ import { projectFileNames } from './types';
 
 const maxFileMegabytes = 1;
 
-/** Returns a folder's stacks, which may be none. Throws for a mistake in the project file, and above a limit. */
+/** Returns a folder's stacks, which may be none. Throws for a problem in the project file, and above a limit. */
 export async function projectOfFolder(folder: string, disk: ProjectDisk): Promise<Project> {
   const nearest = await nearestProjectFile(folder, disk);
   if (!nearest) {

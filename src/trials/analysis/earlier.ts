@@ -32,7 +32,7 @@ export function compareWithSwarm(after: Side, files: StackFiles, cluster: Cluste
   const running = after.problems.some(isFileErrorOrWarning) ? readRunningSide(files, cluster) : undefined;
   if (!running) return undefined;
 
-  // The swarm may have had a mistake all along, if the specs of the present files don't show it either.
+  // The swarm may have had a problem all along, if the specs of the present files don't show it either.
   const matched = compareSides(running, after);
   const deployed = matched.added.some(isFileErrorOrWarning) && readRunningSide(files, withWantedSpecs(cluster, files));
   return { kind: 'swarm', ...matched, unseen: deployed ? compareSides(deployed, after).added : [] };
@@ -125,7 +125,7 @@ export function compareSides(before: Side | undefined, after: Side): Matched<Pro
 
 type Keyed = ReturnType<typeof keyProblems>[number];
 
-/** True if a mistake keeps the rules from the services, and so hides their problems. */
+/** True if an error in the files keeps the rules from the services, and so hides their problems. */
 const isUnreadable = ({ written: { problems, config } }: Side): boolean =>
   problems.some(({ kind }) => kind === 'syntax' || Object.keys(config.services).length === 0);
 

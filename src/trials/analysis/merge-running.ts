@@ -1,4 +1,4 @@
-// Merges the mistakes in running specs with what the swarm and its connections show.
+// Merges the problems in running specs with what the swarm and its connections show.
 import type { Service } from '../../api';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
@@ -25,7 +25,10 @@ export function failuresByService(problems: readonly SwarmProblem[]): Map<string
 
 const maxHints = 3;
 
-/** A mistake that a problem or a connection already shows is left out. One that may explain a failure joins its evidence. */
+/**
+ * Leaves out a spec's problem if the swarm's problems or a connection already show it. One that may explain a failure
+ * joins that failure's evidence.
+ */
 export function mergeSpecProblems(
   problems: readonly SwarmProblem[],
   specProblems: readonly Problem[],

@@ -109,7 +109,7 @@ it("gives the editor's plan its places, and the facts of the repository's Docker
   expect(places).toMatchObject({ stack: { file: '/repo/stack.yml', line: 1 }, mounted: [] });
 });
 
-it('points a refusal to the mistake in the file, or else to the service that Docker names', () => {
+it('points a refusal to the problem in the file, or else to the service that Docker names', () => {
   const wrong = filesOf('wiki', 'stack.yml', 'services:\n  web:\n    image: nginx\n    ports: 80\n');
   const lines = new PlaceFinder([...stacks, wrong]).stackLines([
     planWith({ refusal: 'failed to create service shop_web: port is in use' }),

@@ -141,7 +141,7 @@ async function deploy(stacks: readonly CompletedStack[], { key }: Round, request
   return { options, ...(await (memory?.deploy(all, key) ?? deployStacks(all, settings.listsConnections))) };
 }
 
-/** A missing file is no mistake if the user has asked for an example, or if a checkout is meant to lack it. */
+/** A missing file isn't a problem if the user has asked for an example, or if a checkout is meant to lack it. */
 const withAssumedInputs = (read: ReadStack, complete: CompletedStack, request: RequestWithTrial): ReadStack => ({
   ...read,
   assumedFiles: request.trial.assumesAll ? complete.examples.files : complete.ignoredFiles,

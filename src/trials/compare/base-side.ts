@@ -30,7 +30,7 @@ export function compareWithBaseSide(before: Side | undefined, after: Side): Earl
   };
 }
 
-/** Docker names only a file's first mistake. For these refusals, the rules say whether there is a new one. */
+/** Docker names only a file's first error. For these refusals, the rules say whether there is a new one. */
 function isStillRefused(before: Plan | undefined, after: Plan | undefined): boolean {
   if (before?.refusal === undefined || after?.refusal === undefined) return false;
   return before.refusal === after.refusal || before.services === undefined;
@@ -48,7 +48,7 @@ export function countEarlier({ kept, gone }: EarlierSide, ofBase: readonly Judge
     ...gone.filter(isFileProblem).filter(({ severity }) => severity !== 'note'),
   ];
 
-  // A mistake in the files stands for the refusal or the failure that it explains.
+  // A problem in the files stands for the refusal or the failure that it explains.
   const causes = new Set<Problem>(fileProblems);
   const explained = new Set(
     ofBase.filter((one) => one.fileProblems?.some((m) => causes.has(m))).map((one) => one.problem),

@@ -80,7 +80,7 @@ it.each<[string, string, string, object]>([
   ['a repaired refusal', web('cpus: 1'), web(), { isUntried: false, olderCount: 0, repaired: ['compose-only-key'] }],
   ['a repair that uncovers a refusal', `${web('cpus: 1')}  [`, web('cpus: 1'), { stops: [], olderCount: 1 }],
   ['a repaired top key', web('cpus: 1').replace('services', 'service'), web('cpus: 1'), { stops: [], olderCount: 1 }],
-  ['a mistake that covers a refusal', web('cpus: 1'), `${web('cpus: 1')}  [`, { repaired: [], isUntried: false }],
+  ['a problem that covers a refusal', web('cpus: 1'), `${web('cpus: 1')}  [`, { repaired: [], isUntried: false }],
   ['quotes around a greeting', web() + cache, web(`environment: ['HELLO="you"']`) + cache, { stops: [] }],
   ['quotes around a host', web() + cache, web(`environment: ['A="cache"']`) + cache, { stops: ['kept-quotes'] }],
   [

@@ -191,7 +191,7 @@ export function findPredecessors({ stacks, key }: Round, { renamed, removed }: S
   return [...new Set([...stacks.flatMap(({ opened }) => renamed.get(opened) ?? []), ...emptied])];
 }
 
-/** A named file may have moved, so the search covers its project. A mistake in the base's project file is no error. */
+/** A named file may have moved, so the search covers its project. An invalid project file in the base doesn't stop it. */
 function openBase({ folders, stacks }: OpenedProject, disk: ProjectDisk): Promise<OpenedProject> {
   const projects = stacks.flatMap(({ project }) => project ?? []);
   const around = projects.map(({ file, root }) => (file === undefined ? root : folderOf(file)));

@@ -71,7 +71,7 @@ export type NextStep =
 /** What a failure is about. Failures with the same code and the same subject have one cause. */
 export interface Subject {
   readonly service?: string | undefined;
-  /** Set in place of `service` if the mistake concerns a whole stack. */
+  /** Set in place of `service` if the problem concerns a whole stack. */
   readonly stack?: string | undefined;
   /** The host, route, setting or definition that is wrong or missing. */
   readonly name?: string | undefined;
@@ -82,7 +82,7 @@ export interface Outcome {
   readonly result: Result;
   /** The cause's code. `unsettled` and `untried` mark results that the editor still waits for, and no report prints them. */
   readonly code?: string | undefined;
-  /** The code of the mistake behind a proxy's refusal, if the proxy names one that `check` knows. */
+  /** The code of the problem behind a proxy's refusal, if the proxy names one that `check` knows. */
   readonly preciseCode?: string | undefined;
   /** The cause of a failure, the reason for "not checked", or a note about a working connection. */
   readonly cause?: Message;

@@ -38,7 +38,7 @@ export interface ExaminedProblem extends SwarmProblem {
   readonly connections?: readonly TriedConnection[];
 }
 
-/** What the doctor has found out about a swarm. `problems` is its one list of problems, and `trials/report` draws it. */
+/** The doctor's results for a swarm. It has one list of problems, which `trials/report` draws. */
 export interface Examination extends Diagnosis {
   readonly problems: readonly ExaminedProblem[];
   /** The numbers of objects that were examined; absent when one of the lists couldn't be read. */

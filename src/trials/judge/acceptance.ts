@@ -6,8 +6,8 @@ import { codesOf } from '../../problems/problem';
 import { codesMeantBy } from '../../rules/codes';
 
 /**
- * True if the values accept a problem for each of its services, or all the `mistakes` that cause it. Data that a move
- * leaves behind is a new loss, whatever the user thinks of the standing risk.
+ * True if the values accept a problem for each of its services, or all the `fileProblems` that cause it. Data that a
+ * move leaves behind is a new loss, whatever the user thinks of the standing risk.
  */
 export function isAccepted(
   problem: Problem,

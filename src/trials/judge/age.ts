@@ -30,7 +30,7 @@ export function findAge(problem: Problem, { plan, earlier }: Facts): Age {
 const isMereEffect = ({ kind, severity, code }: Problem): boolean =>
   kind === 'data' || (kind !== 'file' && severity === 'note' && code !== revertedChange.code);
 
-/** True if the deployment changes the setting of a mistake, or if Docker can't have deployed such a file. */
+/** True if the deployment changes the setting that has the problem, or if Docker can't have deployed such a file. */
 function isBroughtIn(fileProblem: FileProblem, plan: Plan): boolean {
   const { services, setting = [], isRefusal } = fileProblem;
   const { change, fields = [] } = plan.services?.find(({ service }) => services.includes(service)) ?? {};

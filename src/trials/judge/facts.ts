@@ -23,7 +23,7 @@ export interface Facts {
 /** A commit or a running stack, with its problems paired against the present ones. */
 export interface EarlierSide extends Matched<Problem> {
   readonly kind: 'base' | 'swarm';
-  /** The added mistakes that no running spec could show, such as a key that Docker ignores. */
+  /** The added problems in the files that no running spec could show, such as a key that Docker ignores. */
   readonly unseen?: readonly Problem[];
   /** True if a commit lacks the stack. */
   readonly lacksStack?: boolean;

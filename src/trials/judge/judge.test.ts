@@ -122,7 +122,7 @@ describe('an exception', () => {
   });
 });
 
-describe('a mistake in the files', () => {
+describe('a problem in the files', () => {
   const check = fileProblem('bad-health-check');
   const unhealthy = crash({ symptom: 'unhealthy' });
   const facts = (...accept: string[]) => ({ plan, gate: gateAt('harm', ...accept) });

@@ -46,7 +46,10 @@ function weigh<One extends Problem>(problem: One, facts: Facts): Weighed<One> {
   return { problem, age, level: lowersTo, excuse, reason, isListed, mayStop: mayStop && lowersTo !== undefined };
 }
 
-/** An effect stands for its mistake only if a report shows it in the same way, and every gate that stops the mistake stops it. */
+/**
+ * An effect stands for a problem in the files only if a report shows both in the same way, and every gate that stops
+ * the problem also stops the effect.
+ */
 function covers(effect: Weighed, fileProblem: Weighed): boolean {
   if (fileProblem.excuse === 'silenced') return effect.excuse === 'silenced';
   if (!effect.isListed || !fileProblem.isListed) return false;

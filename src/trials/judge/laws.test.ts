@@ -179,7 +179,7 @@ const someOfEach = faultsByCause.flatMap((faults) =>
   process.env.LAW_RUNS ? faults.slice(0, 6) : fc.sample(fc.constantFrom(...faults), 1),
 );
 
-it.each(someOfEach)('a swarm that runs with $code takes no mistake of its files for new', async ({ bad }) => {
+it.each(someOfEach)('a swarm that runs with $code takes no problem in its files for new', async ({ bad }) => {
   const cluster = await swarmWith([bad, otherFile('9000')]);
   const analysis = cluster && (await planAlone([bad, otherFile('9001')], { cluster }));
   // The invented swarm may have fitted a service to its nodes, and a network without addresses doesn't show its subnet.
@@ -194,7 +194,7 @@ it.each(someOfEach)('a swarm that runs with $code takes no mistake of its files 
 it.each([
   ['the same value', '[PASSWORD="secret", LEVEL=info]', '[PASSWORD="secret", LEVEL=debug]', 'unknown'],
   ['another value', '[PASSWORD=secret, LEVEL=info]', '[PASSWORD="secret", LEVEL=info]', 'new'],
-])('a swarm that runs with %s says whether a mistake in its spelling is new', async (_, before, after, age) => {
+])('a swarm that runs with %s says whether a problem in its spelling is new', async (_, before, after, age) => {
   const stack = (variables: string) => [web(`image: nginx, environment: ${variables}`)];
   const judgements = judgementsIn(await planAlone(stack(after), { cluster: await swarmWith(stack(before)) }));
 

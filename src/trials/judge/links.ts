@@ -1,4 +1,4 @@
-// Finds the mistakes in the files that are known to cause what a copy shows.
+// Finds the problems in the files that are known to cause what a copy shows.
 
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
@@ -17,7 +17,7 @@ import { isBrokenConnection } from '../plan/connection-problem';
 
 type Weighed = Pick<Judgement, 'problem' | 'excuse' | 'isListed'>;
 
-/** The mistake of the service that has to change comes first. A silenced mistake explains only a silenced problem. */
+/** The problem of the service that has to change comes first. A silenced one explains only a silenced effect. */
 export function findFileProblemsBehind<One extends Weighed>(
   { problem, excuse }: Weighed,
   fileProblems: readonly One[],
@@ -62,7 +62,7 @@ function showsSymptomOf(fileProblem: Problem, { symptom, evidence = [] }: Proble
   return symptom !== 'exit' || evidence.some((line) => causesOfError(english(line)).includes(cause));
 }
 
-/** True if a mistake in the files is the cause of a connection's result. */
+/** True if a problem in the files is the cause of a connection's result. */
 export function explainsConnection(fileProblem: Problem, connection: TriedConnection): boolean {
   const { kind, code, preciseCode, service, host, fault, leadsTo = [] } = connection;
   const cause = causeOf(fileProblem);
@@ -78,7 +78,7 @@ export function explainsConnection(fileProblem: Problem, connection: TriedConnec
 export const isAboutHost = (fileProblem: Problem, host = ''): boolean =>
   fileProblem.host !== undefined && bareName(fileProblem.host.toLowerCase()) === bareName(host.toLowerCase());
 
-/** Words a mistake's fix for a report, so that every command names the edit that the underline offers. */
+/** Words a file problem's fix for a report, so that every command names the edit that the underline offers. */
 export function describeFix(fileProblem: FileProblem | undefined): Message | undefined {
   const [fix] = fileProblem?.fixes ?? [];
   // The advice for a port already names the same edit, and its alternative too.

@@ -20,7 +20,7 @@ import type { JudgedPlan, Plan } from '../plan/plan';
 import { excuseServices, failingServices, hasFailure } from '../plan/verdict';
 import { describeFix, isStartError } from './links';
 
-/** Returns the mistakes in the files that `check` prints and the editor underlines. An unsure file has no errors. */
+/** Returns the problems in the files that `check` prints and the editor underlines. An unsure file has no errors. */
 export function presentFileProblems(judgements: readonly Judgement[]): FileProblem[] {
   return judgements.flatMap(({ problem, excuse, isListed }) => {
     if (!isListed || !isFileProblem(problem)) return [];
@@ -67,7 +67,7 @@ function dropExcusedFacts(plan: JudgedPlan, judgements: readonly Judgement[]): J
   return { ...excuseServices(plan, excused), settledAt: failing.size > 0 ? undefined : (plan.settledAt ?? 0) };
 }
 
-/** Returns the lines of a problem that a copy shows. That of its mistake is the most precise one. */
+/** Returns the lines of a problem that a copy shows. The line of its cause in the files is the most precise one. */
 export function findPlaces({ problem, fileProblems = [] }: Judgement, plan: Plan): readonly FileLine[] | undefined {
   const known = fileProblems[0]?.places ?? problem.places;
   if (known) return known;
@@ -116,7 +116,7 @@ function explainWith(problem: Problem, fileProblems: readonly FileProblem[]): Pr
   return { ...problem, otherCodes, evidence, fix: problem.fix ?? title };
 }
 
-/** A plan may be shown to people who can't read the files, so its mistakes have no edits. */
+/** A plan may be shown to people who can't read the files, so their problems have no edits. */
 function presentFileProblem(fileProblem: FileProblem, plan: Plan, works: boolean): FileProblem {
   const cause = causeOf(fileProblem);
   const clause =

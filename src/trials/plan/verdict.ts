@@ -120,6 +120,6 @@ export function excuseServices<Facts extends Plan>(plan: Facts, names: ReadonlyS
   return { ...plan, pending: plan.pending.filter(counts), rollouts: plan.rollouts.filter(counts) };
 }
 
-/** A silenced mistake and its effect are one problem. */
+/** A silenced problem in the files and its effect count as one. */
 export const countSilenced = (plans: readonly JudgedPlan[]): number =>
   plans.flatMap(({ judgements }) => judgements).filter(({ excuse }) => excuse === 'silenced').length;

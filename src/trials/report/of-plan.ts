@@ -152,7 +152,7 @@ export const assumedSection = (lines: readonly string[]): Section => ({
   entries: lines.map((message) => ({ message, isCommand: true })),
 });
 
-/** The effects come before the mistakes in the files. The advice about an outage stands beside that. */
+/** The effects come before the problems in the files. The advice about an outage stands beside that. */
 function findAdvice(plan: JudgedPlan): Problem[] {
   const besideOutages = new Set(briefOutages(plan).map(({ advice }) => advice));
   const unranked = listedIn(plan).filter((judgement) => rankOf(judgement) === undefined);

@@ -65,7 +65,7 @@ function doubtData({ kind, code, services = [], message }: Problem, words: Words
   return { kind: kind === 'limit' ? 'standing' : 'specific', code, services, message: words(message) };
 }
 
-/** The repeats of a mistake in one file are one entry, if they have the same judgement. */
+/** The repeats of a problem in one file are one entry, if they have the same judgement. */
 function groupFileProblems(judgements: readonly Judgement[]): Judgement[] {
   const alike = groupBy(judgements, ({ level, outcome, excuse }) => `${level} ${outcome} ${excuse === 'covered'}`);
 

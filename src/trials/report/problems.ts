@@ -64,7 +64,7 @@ function keyOf(found: Found): unknown {
   return [found.entry.rank, level, outcome, problem.cause ?? likenessOf(problem)].join();
 }
 
-/** Finds the connection of another stack that a mistake in the files breaks, as a proxy's does. */
+/** Finds the connection of another stack that a problem in the files breaks, as a proxy's does. */
 function findEffect({ judgement: fileProblem }: Found, connections: readonly Found[]): Found | undefined {
   if (fileProblem.problem.kind !== 'file') return undefined;
 

@@ -31,7 +31,7 @@ export interface TriedProblem extends Pick<Problem, 'kind' | 'code' | 'otherCode
   readonly place: Declaration;
   /** The edits that fix it, and then the one that accepts it. */
   readonly fixes: readonly Fix[];
-  /** The keys of the mistakes in the files that it is, or that stand for it. */
+  /** The keys of the problems in the files that it is, or that stand for it. */
   readonly fileProblemKeys: readonly string[];
   /** True if it breaks something, or is a warning that the last commit lacks. It then shows in a closed file too. */
   readonly isWeighty: boolean;
@@ -41,7 +41,7 @@ export interface TriedProblem extends Pick<Problem, 'kind' | 'code' | 'otherCode
 
 export interface TriedProblems {
   readonly problems: readonly TriedProblem[];
-  /** The keys of the mistakes whose harm a comment accepts. */
+  /** The keys of the problems in the files whose harm a comment accepts. */
   readonly accepted: readonly string[];
   /** The texts of the files that the fixes edit, by their names. */
   readonly texts: ReadonlyMap<string, string>;

@@ -74,7 +74,7 @@ export async function tryPreview({ git, ...inputs }: PreviewInputs): Promise<Pre
   return { ...preview, ...listProblems(analysis, compared, preview.connections), uncompared };
 }
 
-/** Throws if Docker refuses the previewed stack for a mistake in its files, as in the middle of an edit. */
+/** Throws if Docker refuses the previewed stack for a problem in its files, as in the middle of an edit. */
 export async function runPreview({ own, memory = threadMemory, ...inputs }: PreviewInputs): Promise<PreviewTrial> {
   const mounted = new Set<string>();
   // If two stacks clash, as over a port, Docker refuses the later one. The user can mend that in the previewed file.
@@ -122,7 +122,7 @@ export async function runPreview({ own, memory = threadMemory, ...inputs }: Prev
   return { preview, analysis, stacks, swarm };
 }
 
-/** Returns true if Docker refuses a stack although its own files have no mistake that explains it. */
+/** Returns true if Docker refuses a stack although its own files have no problem that explains it. */
 function isRefusedBySwarm({ stacks }: Analysis, own: string | undefined): boolean {
   const { judgements = [] } = stacks.find(({ stack }) => stack === own) ?? {};
   return judgements.some(({ problem, fileProblems }) => problem.kind === 'refusal' && !fileProblems);

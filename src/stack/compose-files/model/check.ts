@@ -6,7 +6,7 @@ import { scaleOf } from './project';
 const invalid = 'invalid compose project';
 const quoted = JSON.stringify;
 
-/** Throws for the indentation mistakes that Compose reports before it validates the schema. */
+/** Throws for the indentation errors that Compose reports before it validates the schema. */
 export function checkLayout(file: YamlMap): YamlMap {
   const { services = {} } = file;
   if (!isMap(services)) throw new Error('services must be a mapping');

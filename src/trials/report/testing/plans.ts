@@ -31,7 +31,7 @@ export type Sketch = Partial<Plan> & { readonly gate?: Gate | undefined } & Part
     Record<'problems' | 'silenced' | 'failures' | 'flaws' | 'leftData' | 'warnings' | 'notChecked', readonly Problem[]>
   >;
 
-/** The mistakes of sketches that the running swarm has too. */
+/** The problems in the sketches' files that the running swarm has too. */
 const oldFlaws = new WeakSet<Problem>();
 
 /** Returns a harmless plan that creates the service `web`, unless `more` says otherwise. `edit` changes each problem. */
