@@ -69,7 +69,10 @@ networks: {edge: {external: true}, apart: {}}
   'shop/site.conf': 'server {\n  listen 80;\n  location / { proxy_pass http://app:80; }\n}\n',
 };
 
-/** Each row replaces a text to cause a problem. The last columns have the failing connection's cause and line, and the code of `check`. */
+/**
+ * Each row replaces a text to cause a problem. The last columns have the failing connection's cause and line, and the
+ * code of `check`.
+ */
 const fileProblems: [title: string, from: string, to: string, answer: string, ofCheck?: string][] = [
   ['a misspelt host', '//cache:', '//cahce:', 'unknown-name stack.yml:19', 'unknown-name'],
   ['a wrong port in a URL', 'cache:6379', 'cache:6380', 'port-not-served stack.yml:19', 'port-not-served'],

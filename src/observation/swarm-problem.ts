@@ -22,7 +22,7 @@ export interface SwarmProblem extends Problem {
   /** The sites that fail for this cause. The report's first line names them. */
   readonly sites?: readonly FailingSite[] | undefined;
   readonly evidence: readonly Message[];
-  /** The part of the evidence that only the full report has: a failing service's broken connections and spec problems. */
+  /** The evidence that only the full report has: the problems in a failing service's connections and spec. */
   readonly hints?: readonly Message[];
   readonly fix: Message;
   /** A command that applies the fix. Words in capitals are placeholders for the user to fill in. */

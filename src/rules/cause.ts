@@ -76,7 +76,7 @@ export interface Cause extends FileRules, CopyRules, SwarmRules {
   /** The cause that a copy or a running swarm shows for this problem in the files. A report joins the two. */
   readonly leadsTo?: Cause;
 
-  /** True for a problem in the form of a file, for which Docker may refuse it. */
+  /** True for a problem with a file's form, for which Docker may refuse it. */
   readonly isAboutFile?: true;
   /** True if `convert` resolves it. */
   readonly isConvertible?: true;

@@ -1,4 +1,4 @@
-// Checks the problems of `doctor` on a real swarm against the output of the real `docker`.
+// Checks the problems that `doctor` reports on a real swarm against the output of the real `docker`.
 import assert from 'node:assert/strict';
 import { until } from '../ui/until.mjs';
 

@@ -16,7 +16,7 @@ import type { Base, Comparison } from './comparison';
 import { findEarlierRound, readSides } from './sides';
 import { listStackAccounts } from './stack-accounts';
 
-const sideOf = ({ written, problems }: CheckedStack) => ({ written, problems: problems });
+const sideOf = ({ written, problems }: CheckedStack) => ({ written, problems });
 
 /** Works as `analyse` does. Both sides get the swarm, the images file and the silenced codes that the project has now. */
 export async function compareWithBase(

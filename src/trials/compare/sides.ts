@@ -191,7 +191,7 @@ export function findPredecessors({ stacks, key }: Round, { renamed, removed }: S
   return [...new Set([...stacks.flatMap(({ opened }) => renamed.get(opened) ?? []), ...emptied])];
 }
 
-/** A named file may have moved, so the search covers its project. An invalid project file in the base doesn't stop it. */
+/** A named file may have moved, so the search covers its project. The base's project file may be invalid. */
 function openBase({ folders, stacks }: OpenedProject, disk: ProjectDisk): Promise<OpenedProject> {
   const projects = stacks.flatMap(({ project }) => project ?? []);
   const around = projects.map(({ file, root }) => (file === undefined ? root : folderOf(file)));
