@@ -59,6 +59,8 @@ export interface Problem {
 
 export const codesOf = ({ code, otherCodes = [] }: Problem): string[] => [code, ...otherCodes];
 
+export const isNoteOfFiles = ({ kind, severity }: Problem): boolean => kind === 'file' && severity === 'note';
+
 export const firstService = ({ services = [] }: Problem): string | undefined => services[0];
 
 /** Returns a key that stays the same when a problem's line or wording changes. */

@@ -5,7 +5,7 @@ import { fileLineText } from '../../formats/file-line';
 import { say } from '../../formats/message';
 import type { Judgement } from '../../problems/judgement';
 import type { Problem } from '../../problems/problem';
-import { firstService } from '../../problems/problem';
+import { firstService, isNoteOfFiles } from '../../problems/problem';
 import { clauseOfCause } from '../../rules/cause';
 import { causeOf } from '../../rules/codes';
 import { doubtPlace, isDataProblem } from '../../rules/data/left-data';
@@ -50,8 +50,6 @@ export function presentPlan(facts: Plan, judgements: readonly Judgement[]): Judg
     })),
   };
 }
-
-const isNoteOfFiles = ({ kind, severity }: Problem): boolean => kind === 'file' && severity === 'note';
 
 function dropExcusedFacts(plan: JudgedPlan, judgements: readonly Judgement[]): JudgedPlan {
   if (judgements.some(({ problem, isListed }) => problem.kind === 'refusal' && !isListed)) {

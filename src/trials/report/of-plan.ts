@@ -6,6 +6,7 @@ import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
 import { shortList } from '../../observation/swarm-problem';
 import type { Problem } from '../../problems/problem';
+import { isNoteOfFiles } from '../../problems/problem';
 import { programSettings } from '../../rules/unchecked/program-settings';
 import { connectionLine, sharedNameConnections } from '../connections/words';
 import type { JudgedPlan } from '../plan/plan';
@@ -137,7 +138,6 @@ export function adviceSections(plans: readonly JudgedPlan[], options: ReportOpti
   const toEntry = (problem: Problem) => (problem.kind === 'file' ? entryOf : remarkOf)(problem, words);
   const fold = (problems: readonly Problem[]) => foldProblems(problems, toEntry, { ...options, words });
 
-  const isNoteOfFiles = ({ kind, severity }: Problem) => kind === 'file' && severity === 'note';
   const warnings = fold(advice.filter((problem) => !isNoteOfFiles(problem)));
   const names = plans.flatMap((plan) => describeNames(plan)).map(words);
   const isNote = ({ severity }: Entry) => severity === 'note';
