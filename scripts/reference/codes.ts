@@ -62,27 +62,7 @@ export const causeCodes = (): string[] => [
   'Swarmscope prints each problem with the code of its cause. This page has the usual fix for each. Prefer the fix in your own report, because it takes your files and your swarm into account. If you have only a symptom, start with [Network troubles](../network-troubles.md).',
   '## How commands use the codes',
   '[`check`](../check.md) and the editor report problems in stack files. The examples on this page are excerpts, and most of them belong inside a service. [The guide](../check.md#silence-a-problem) says how to silence a code or accept it.',
-  'A problem of a [plan](../plan.md) has one of three levels:',
-  table(
-    ['level', 'meaning', 'exit status 1'],
-    [
-      [
-        'failure',
-        'The deployment wouldn’t work. An error in the files is a failure if it keeps a new task from running.',
-        'always',
-      ],
-      [
-        'harm',
-        'The deployment would break something, even if all its tasks run. Errors in the files and broken connections count only if the deployment introduces them.',
-        'with `--fail-on harm` or `--fail-on doubt`',
-      ],
-      [
-        'doubt',
-        'The plan couldn’t check a specific part of the change. A setting that a running task already has isn’t a doubt.',
-        'with `--fail-on doubt`, or its short form `--strict`',
-      ],
-    ],
-  ),
+  'Many causes name the [level](../check.md#levels-and-exit-statuses) that they usually have in a [plan](../plan.md). A setting that a running task already has isn’t a doubt.',
   'Some causes only tell you about an effect or a limit of the plan. They never change the exit status, and `--format json` shows their codes. Neither does a host name or a log server change the status if it matches no service but may exist outside the swarm.',
   'The code of a [connection](../connections.md) says why it fails, is only partly checked, or is not checked. Most working connections have no code. A partly checked one has none either if only the server’s port is unconfirmed. In JSON, "partly checked" is `"result": "works"` with `"isPartial": true`.',
   '[`doctor`](../doctor.md) also notes risks in the settings of running services, and [Limits](../limits.md) has its thresholds. The commands that it suggests protect your data and your quorum. If a service has local data, `doctor` suggests replacing its tasks only when they stay on the node with the data, and it adds a constraint if it knows that node. If the swarm has several managers, it suggests restarting the engine of one only when the others keep the quorum.',
