@@ -3,7 +3,7 @@ import type { Trouble } from '../api';
 import type { Message } from '../formats/message';
 import type { Level } from '../problems/judgement';
 import type { Symptom } from '../problems/problem';
-import type { FileProblem } from '../stack/checks/diagnostic';
+import type { FileProblem } from '../stack/checks/file-problem';
 import type { FileRules } from './in-files';
 import type { SwarmRules } from './in-swarm';
 import type { CopyRules } from './on-copy';
@@ -73,16 +73,16 @@ export interface Cause extends FileRules, CopyRules, SwarmRules {
 
   /** The wider cause, whose codes silence and accept this one too. */
   readonly isCaseOf?: Cause;
-  /** The cause that a copy or a running swarm shows for this mistake in the files. The two are then one problem. */
+  /** The cause that a copy or a running swarm shows for this problem in the files. A report joins the two. */
   readonly leadsTo?: Cause;
 
-  /** True for a mistake in the form of a file, for which Docker may refuse it. */
+  /** True for a problem with a file's form, for which Docker may refuse it. */
   readonly isAboutFile?: true;
   /** True if `convert` resolves it. */
   readonly isConvertible?: true;
   /** True if the engine refuses the deployment because of an object that the swarm has. */
   readonly clashesWithSwarm?: true;
-  /** True if two findings are repeats only if they quote the same value, as for unknown keys. */
+  /** True if two problems are repeats only if they quote the same value, as for unknown keys. */
   readonly differsByValue?: true;
   /** Words several problems of one file in a sentence that lists their `names`. */
   readonly sumUp?: (names: readonly string[], same: readonly FileProblem[]) => Message;
@@ -93,12 +93,12 @@ export interface Cause extends FileRules, CopyRules, SwarmRules {
    * Then `keys` lists the service's keys whose change brings it in.
    */
   readonly stopsTasks?: { readonly symptom: Symptom; readonly keys?: readonly string[] };
-  /** True for a mistake in a spec that may be why a running service fails. */
+  /** True for a problem in a spec that may be why a running service fails. */
   readonly mayExplainFailure?: true;
   /** True if tasks end, or don't become ready. */
   readonly isTaskFailure?: true;
   /**
-   * What the mistake means in the spec of a running service. By default, its errors and warnings become notes.
+   * The problem's meaning in the spec of a running service. By default, its errors and warnings become notes.
    * - `settled`: it is left out, because the deployment or the tasks have already shown whether it is real.
    * - `risks-data`: its notes count too, because there is data to lose.
    * - `harms-requests`: it stays a warning, because requests suffer although all tasks run.

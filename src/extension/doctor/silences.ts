@@ -7,7 +7,7 @@ import { openInWorkspace, projectDiskOf } from '../stack-files/projects';
 import { pathOfUri } from '../stacks/files';
 import { trials } from '../thread/trials';
 
-/** Returns undefined if nothing can silence a problem. The editor underlines a project file's mistake in that file. */
+/** Returns undefined if nothing can silence a problem. The editor underlines a project file's errors in that file. */
 async function openWorkspace(signal: AbortSignal) {
   const uris = vscode.workspace.workspaceFolders?.map(({ uri }) => uri) ?? [];
   const [near] = uris;
@@ -18,7 +18,7 @@ async function openWorkspace(signal: AbortSignal) {
   return opened && { opened, request: { files, ignore: [...setting('stackFiles.ignore', near)] } };
 }
 
-/** Leaves out the findings that the workspace's projects silence. */
+/** Leaves out the problems that the workspace's projects silence. */
 export async function silenceInWorkspace(
   report: Examination,
   cluster: ClusterView,

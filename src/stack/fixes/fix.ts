@@ -1,8 +1,8 @@
 // Builds the fixes of rules and repairs with the editor of YAML.
 
 import type { Fix, TextEdit } from '../../problems/fix';
-import type { Message } from '../checks/diagnostic';
-import { say } from '../checks/diagnostic';
+import type { Message } from '../checks/file-problem';
+import { say } from '../checks/file-problem';
 import type { StackView } from '../checks/stack-view';
 import { valueAt } from '../checks/stack-view';
 import type { StackSource } from '../compose/load';
@@ -28,15 +28,15 @@ export function editFix({ name, document }: StackSource, title: Message, edit: (
 
 export const markSafe = (fix: Fix, isSafe = true): Fix => (isSafe ? { ...fix, isSafe } : fix);
 
-/** Corrects a mistake at a path. If all users of an anchor have an equal `mistake`, `edit` runs for each of them. */
+/** Corrects a problem at a path. If all users of an anchor have an equal `problemKey`, `edit` runs for each of them. */
 export function correctionFix(
   { name, document }: StackSource,
   path: Path,
   title: Message,
   edit: PathEdit,
-  mistake = JSON.stringify(title),
+  problemKey = JSON.stringify(title),
 ): Fix {
-  return fileFix(title, name, editOnePath(document, path, mistake, edit));
+  return fileFix(title, name, editOnePath(document, path, problemKey, edit));
 }
 
 /** The fix has no steps if it would remove a service. */

@@ -4,8 +4,9 @@ import { groupBy } from '../../formats/collections';
 import { fileLineText } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
-import { shortList } from '../../observation/finding';
+import { shortList } from '../../observation/swarm-problem';
 import type { Problem } from '../../problems/problem';
+import { isNoteOfFiles } from '../../problems/problem';
 import { programSettings } from '../../rules/unchecked/program-settings';
 import { connectionLine, sharedNameConnections } from '../connections/words';
 import type { JudgedPlan } from '../plan/plan';
@@ -137,7 +138,6 @@ export function adviceSections(plans: readonly JudgedPlan[], options: ReportOpti
   const toEntry = (problem: Problem) => (problem.kind === 'file' ? entryOf : remarkOf)(problem, words);
   const fold = (problems: readonly Problem[]) => foldProblems(problems, toEntry, { ...options, words });
 
-  const isNoteOfFiles = ({ kind, severity }: Problem) => kind === 'file' && severity === 'note';
   const warnings = fold(advice.filter((problem) => !isNoteOfFiles(problem)));
   const names = plans.flatMap((plan) => describeNames(plan)).map(words);
   const isNote = ({ severity }: Entry) => severity === 'note';
@@ -152,7 +152,7 @@ export const assumedSection = (lines: readonly string[]): Section => ({
   entries: lines.map((message) => ({ message, isCommand: true })),
 });
 
-/** The effects come before the mistakes in the files. The advice about an outage stands beside that. */
+/** The effects come before the problems in the files. The advice about an outage stands beside that. */
 function findAdvice(plan: JudgedPlan): Problem[] {
   const besideOutages = new Set(briefOutages(plan).map(({ advice }) => advice));
   const unranked = listedIn(plan).filter((judgement) => rankOf(judgement) === undefined);

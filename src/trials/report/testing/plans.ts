@@ -2,8 +2,8 @@
 import type { FileLine } from '../../../formats/file-line';
 import { say } from '../../../formats/message';
 import { inVariable } from '../../../formats/place';
-import { verbatim } from '../../../observation/finding';
 import type { PlannedRollout, RolloutTask } from '../../../observation/rollout';
+import { verbatim } from '../../../observation/swarm-problem';
 import type { Gate } from '../../../problems/gate';
 import type { Problem } from '../../../problems/problem';
 import { causeOf } from '../../../rules/codes';
@@ -31,7 +31,7 @@ export type Sketch = Partial<Plan> & { readonly gate?: Gate | undefined } & Part
     Record<'problems' | 'silenced' | 'failures' | 'flaws' | 'leftData' | 'warnings' | 'notChecked', readonly Problem[]>
   >;
 
-/** The mistakes of sketches that the running swarm has too. */
+/** The problems in the sketches' files that the running swarm has too. */
 const oldFlaws = new WeakSet<Problem>();
 
 /** Returns a harmless plan that creates the service `web`, unless `more` says otherwise. `edit` changes each problem. */

@@ -22,7 +22,7 @@ export interface SwarmProblem extends Problem {
   /** The sites that fail for this cause. The report's first line names them. */
   readonly sites?: readonly FailingSite[] | undefined;
   readonly evidence: readonly Message[];
-  /** The part of the evidence that only the full report has: the broken connections and the mistakes of a failing service. */
+  /** The evidence that only the full report has: the problems in a failing service's connections and spec. */
   readonly hints?: readonly Message[];
   readonly fix: Message;
   /** A command that applies the fix. Words in capitals are placeholders for the user to fill in. */
@@ -66,8 +66,8 @@ export interface Unchecked extends Message {
 export const standingLimit = (topic: Message, line: Message): Unchecked => ({ ...line, topic });
 
 export interface Diagnosis {
-  /** The findings, with errors first and notes last. */
-  readonly findings: readonly SwarmProblem[];
+  /** The problems, with errors first and notes last. */
+  readonly problems: readonly SwarmProblem[];
   /** The checks that couldn't be made, each with a way for the user to make it. */
   readonly unchecked: readonly Unchecked[];
 }
