@@ -13,7 +13,7 @@ const editor = files('src', (file) => /^src\/(?:extension|client)\/.*\.test\.ts$
 const finalizers = 'src/client/background/list-sender.test.ts';
 
 /** This test runs a thread out of memory, which ends the whole process where the young generation is larger than the limit. */
-const outOfMemory = 'src/client/background/open.test.ts';
+const outOfMemory = 'src/client/background/open.long.test.ts';
 
 const otherSuite = unitFiles().filter((file) => !runsInSuite(suiteOfUnitFile(file)));
 

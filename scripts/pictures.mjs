@@ -1,5 +1,5 @@
 // Takes all pictures of the README and the manual in the real workbench, and writes them to docs/pictures.
-//   npm run package && node scripts/pictures.mjs [tutorial | example | repository]
+//   npm run package && node scripts/pictures.mjs [tutorial | example | repository | underline]
 // It needs pngquant, which reduces the colours, because the pictures are part of the extension's package.
 import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -36,6 +36,7 @@ const frames = {
   repository: { part: editors, window: { height: 768 } },
   plan: { part: lastGroup, window: { width: 1900 }, cut: { height: 660 } },
   map: { part: editors, window: { width: 1300, height: 460 } },
+  underline: { part: editors, cut: { width: 1000, height: 340 } },
   doctor: { part: lastGroup, window: { width: 900 }, cut: { height: 392 } },
 };
 
@@ -183,6 +184,44 @@ async function repository(workbench, step) {
   });
 }
 
+const shopStack = `services:
+  web:
+    image: acme/shop:1.4
+    environment:
+      DB_URL: postgres://db/shop
+  db:
+    image: postgres:17
+    volumes:
+      - rows:/var/lib/postgresql/data
+    env_file: db.env
+    deploy:
+      placement:
+        constraints: [node.labels.db == true]
+volumes:
+  rows:
+  data:
+`;
+
+async function underline(workbench, step) {
+  await step('the underline of a renamed volume', async () => {
+    const git = (line) => execFileSync('git', line.split(' '), { cwd: workbench.folder });
+    fs.writeFileSync(path.join(workbench.folder, 'shop-stack.yml'), shopStack);
+    fs.writeFileSync(path.join(workbench.folder, 'db.env'), 'POSTGRES_PASSWORD=example\n');
+    for (const line of ['init -q', 'add -A', '-c user.name=test -c user.email=test@example.com commit -qm First'])
+      git(line);
+
+    await workbench.openFile('shop-stack.yml');
+    await workbench.goTo(9, 9);
+    await workbench.press('Mod+Delete');
+    await workbench.page.keyboard.insertText('data');
+    await workbench.editor.locator('.squiggly-warning, .squiggly-error').waitFor();
+    await workbench.goTo(9, 10);
+    await workbench.runCommand('Show or Focus Hover');
+    await workbench.editor.locator('.monaco-hover', { hasText: 'stays behind' }).waitFor();
+    await takePicture(workbench, 'underline');
+  });
+}
+
 if (spawnSync('pngquant', ['--version']).error) {
   console.error('This script needs pngquant. On Debian, run: apt-get install pngquant');
   process.exit(1);
@@ -210,6 +249,7 @@ const series = [
     folder: path.join(root, 'examples/repository'),
     settings: { ...settings, 'swarmscope.speed': 10 },
   },
+  { walk: underline, folder: emptyFolder, settings },
 ];
 
 let failures = 0;

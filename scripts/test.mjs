@@ -1,5 +1,5 @@
 // Runs the tests, part after part, and ends in one line `N passed, N failed, N skipped`.
-//   node scripts/test.mjs                      the quick suite, for each commit; scripts/test/suites.mjs divides the files
+//   node scripts/test.mjs                      the quick suite, for each commit; a file's path says its suite
 //   node scripts/test.mjs long                 the long suite, which has the rest
 //   node scripts/test.mjs all                  both
 //   node scripts/test.mjs PART [FILTER...]     one part of both suites, with what it needs; the filter goes to its runner
