@@ -20,7 +20,7 @@ const lastGroup = '.editor-group-container >> nth=-1';
 
 /**
  * The part of the window that each picture shows. `window` is the window's size for that picture, `wider` and `higher`
- * drag the part's edge by so many pixels, and `cut` leaves out its empty rest.
+ * drag the part's edge by so many pixels, `hover` gets the mouse, and `cut` leaves out the empty rest.
  */
 const frames = {
   'two-services': { part: lastGroup, window: { height: 520 } },
@@ -36,7 +36,7 @@ const frames = {
   repository: { part: editors, window: { height: 768 } },
   plan: { part: lastGroup, window: { width: 1900 }, cut: { height: 660 } },
   map: { part: editors, window: { width: 1300, height: 460 } },
-  underline: { part: editors, cut: { width: 1000, height: 340 } },
+  underline: { part: editors, hover: '.squiggly-warning', cut: { height: 310 } },
   doctor: { part: lastGroup, window: { width: 900 }, cut: { height: 392 } },
 };
 
@@ -53,13 +53,14 @@ async function dragEdge(page, part, right, up) {
 }
 
 async function takePicture({ page }, name) {
-  const { part, window, wider = 0, higher = 0, cut } = frames[name];
+  const { part, window, wider = 0, higher = 0, hover, cut } = frames[name];
   await page.locator('.statusbar-item', { hasText: 'Deploying' }).waitFor({ state: 'hidden' });
   await dragEdge(page, part, wider, higher);
   await page.setViewportSize({ ...options.viewport, ...window });
 
   // Hovers, animations and the new layout need a moment.
   await page.mouse.move(0, 0);
+  if (hover) await page.locator(hover).hover({ force: true });
   await page.waitForTimeout(3_000);
 
   const clip = { ...(await page.locator(part).boundingBox()), ...cut };
@@ -214,10 +215,8 @@ async function underline(workbench, step) {
     await workbench.goTo(9, 9);
     await workbench.press('Mod+Delete');
     await workbench.page.keyboard.insertText('data');
-    await workbench.editor.locator('.squiggly-warning, .squiggly-error').waitFor();
-    await workbench.goTo(9, 10);
-    await workbench.runCommand('Show or Focus Hover');
-    await workbench.editor.locator('.monaco-hover', { hasText: 'stays behind' }).waitFor();
+    await workbench.editor.locator(frames.underline.hover).waitFor();
+    await workbench.press('Escape');
     await takePicture(workbench, 'underline');
   });
 }
@@ -240,6 +239,7 @@ const settings = {
   'window.title': 'Swarmscope',
   'breadcrumbs.enabled': false,
   'editor.occurrencesHighlight': 'off',
+  'editor.hover.above': false,
 };
 const series = [
   { walk: tutorial, ...tutorialOptions, settings },

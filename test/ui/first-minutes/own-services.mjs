@@ -139,5 +139,6 @@ export async function explainAddresses(workbench, step) {
       await workbench.shot(`old-vip-${theme}`);
     }
     await workbench.runCommand('View: Toggle Panel Visibility');
+    await workbench.runCommand('View: Close All Editors');
   });
 }
