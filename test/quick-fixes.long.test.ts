@@ -57,35 +57,35 @@ it.each<[string, (text: string) => string]>([
   ['in flow style', (text) => restyled(text, true)],
   ['with comments and unindented lists', (text) => restyled(text, false, false).replace(/(?<=[\w:"])$/gm, ' # a, b')],
   ['with CRLF line ends', (text) => restyled(text, false).trimEnd().replaceAll('\n', '\r\n')],
-])('each quick fix resolves its finding, keeps the YAML valid and changes nothing else, in files %s', (_, layout) => {
+])('each quick fix resolves its problem, keeps the YAML valid and changes nothing else, in files %s', (_, layout) => {
   const faults: string[] = [];
   let tried = 0;
   for (const { bad, cluster } of fixable) {
     const text = layout(bad);
     const before = read(text, cluster);
     if (before.document.problems.length > 0) continue;
-    for (const finding of new Set([...before.found, ...groupProblems(before.found)]))
-      for (const fix of finding.fixes) {
+    for (const problem of new Set([...before.found, ...groupProblems(before.found)]))
+      for (const fix of problem.fixes) {
         const { title } = fix;
         tried++;
         const fixed = editsOf(fix)
           .toSorted((a, b) => a.start - b.start)
           .reduceRight((rest, edit) => rest.slice(0, edit.start) + edit.text + rest.slice(edit.end), text);
         const after = read(fixed, cluster);
-        const ranges = [finding, ...finding.related].map(({ range }) => range);
-        const hasFinding = (path: string[]) => {
+        const ranges = [problem, ...problem.related].map(({ range }) => range);
+        const hasProblem = (path: string[]) => {
           const { key, value } = before.document.locate(path);
           return ranges.some(({ start }) => start >= (key ?? value).start && start <= value.end);
         };
-        // A fix may also change a service that its title names, add keys to its finding's service or anchor,
+        // A fix may also change a service that its title names, add keys to its problem's service or anchor,
         // declare a top-level object, and raise the file's version.
         const isOwn = (path: string[]) => {
           const adds =
             !before.document.has(path) || /^(?:networks|volumes|secrets|configs|version)$/.test(path.at(-1)!);
           const owner = path.slice(0, path[0] === 'services' ? 2 : 1);
           const isOwner =
-            hasFinding(owner) ||
-            [finding, ...before.found.filter(({ range }) => ranges.includes(range))].some(
+            hasProblem(owner) ||
+            [problem, ...before.found.filter(({ range }) => ranges.includes(range))].some(
               ({ entry }) => entry === path[1],
             );
           const isNamed =
@@ -93,15 +93,15 @@ it.each<[string, (text: string) => string]>([
             english(title)
               .split(/[\s",]/)
               .includes(path[1]!);
-          return hasFinding(path) || isNamed || (adds && (isOwner || !/^(?:services|x-)/.test(path[0]!)));
+          return hasProblem(path) || isNamed || (adds && (isOwner || !/^(?:services|x-)/.test(path[0]!)));
         };
-        const first = before.found.find(({ range, code }) => range === finding.range && code === finding.code)!;
+        const first = before.found.find(({ range, code }) => range === problem.range && code === problem.code)!;
         const count = ({ found }: typeof before) =>
           found.filter(({ message }) => isDeepStrictEqual(message, first.message)).length;
         const fault =
           (after.document.problems.length > 0 && 'breaks the YAML') ||
           (!changes(before.document.value, after.document.value).every(isOwn) && 'changes other nodes') ||
-          (count(after) >= count(before) && 'keeps its finding') ||
+          (count(after) >= count(before) && 'keeps its problem') ||
           (!/(?<!\r)\n/.test(text) && text.includes('\n') && /(?<!\r)\n/.test(fixed) && 'mixes line ends');
         if (fault) faults.push(`${english(title)} ${fault}: ${JSON.stringify([text, fixed])}`);
       }

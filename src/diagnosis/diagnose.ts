@@ -15,7 +15,7 @@ import { diagnoseService } from './state';
 import { uncheckedMessages } from './unchecked';
 
 /**
- * Diagnoses a swarm. If the filter `counts` is passed, omits findings that affect only services that the filter
+ * Diagnoses a swarm. If the filter `counts` is passed, omits problems that affect only services that the filter
  * rejects.
  */
 export function diagnose(swarm: Observation, counts?: (service: Service) => boolean): Diagnosis {
@@ -32,13 +32,13 @@ export function diagnose(swarm: Observation, counts?: (service: Service) => bool
   const problems = mergeByCause([
     ...runSwarmRules(swarm, { services, rootExpiry: expiry && expiry / 1_000 }),
     ...dependenciesFirst(ofServices, swarm),
-  ]).filter((finding) => !counts || (finding.serviceIDs?.some((id) => ids.has(id)) ?? true));
+  ]).filter((problem) => !counts || (problem.serviceIDs?.some((id) => ids.has(id)) ?? true));
   return { problems, unchecked: [...uncheckedMessages(swarm, services), ...uncheckedEngines(swarm)] };
 }
 
-/** Merges findings with the same cause: later findings become evidence of the first. Sorts the worst first. */
-export function mergeByCause(findings: readonly SwarmProblem[]): SwarmProblem[] {
-  return [...groupBy(findings, (finding) => finding.cause || finding).values()]
+/** Merges problems with the same cause: later problems become evidence of the first. Sorts the worst first. */
+export function mergeByCause(problems: readonly SwarmProblem[]): SwarmProblem[] {
+  return [...groupBy(problems, (problem) => problem.cause || problem).values()]
     .map((group): SwarmProblem => {
       const [first, ...effects] = group as [SwarmProblem, ...SwarmProblem[]];
       if (effects.length === 0) return first;

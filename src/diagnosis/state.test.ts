@@ -105,7 +105,7 @@ describe('the diagnosis raises no false alarms', () => {
   });
 });
 
-describe("the cause and the fix in a service's finding", () => {
+describe("the cause and the fix in a service's problem", () => {
   const bind = (Source: string) => ({ container: { Mounts: [{ Type: 'bind' as const, Source, Target: '/x' }] } });
   it.each<[string, ServiceOptions, number, RegExp]>([
     [

@@ -18,7 +18,7 @@ import { runTaskRules, toServiceProblem } from './run-rules';
 export interface ServiceState {
   /**
    * `well`: each wanted task has run long enough, or has completed its work. `changing`: a start or an update is in
-   * progress. `sick`: the first finding says why. `unknown`: the tasks or the nodes couldn't be read, or they
+   * progress. `sick`: the first problem says why. `unknown`: the tasks or the nodes couldn't be read, or they
    * don't tell periodic work from a failure.
    */
   readonly kind: 'well' | 'changing' | 'sick' | 'unknown';
@@ -37,7 +37,7 @@ export interface ServiceState {
    */
   readonly completed: number;
   readonly wanted: number;
-  /** The findings, worst first. A service that isn't sick may have warnings, such as a rollback. */
+  /** The problems, worst first. A service that isn't sick may have warnings, such as a rollback. */
   readonly problems: readonly ServiceProblem[];
   /** In a few words, the reason why the service isn't well. */
   readonly reason?: Message;

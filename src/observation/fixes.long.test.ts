@@ -1,4 +1,4 @@
-// These tests cause each fault and run the command that its finding suggests. The swarm has a volume, image digests and
+// These tests cause each fault and run the command that its problem suggests. The swarm has a volume, image digests and
 // a proxy, which the command must not lose.
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
@@ -384,7 +384,7 @@ describe('suggested edits of a stack file', () => {
   });
 });
 
-describe('findings suggest no command that would do harm', () => {
+describe('problems suggest no command that would do harm', () => {
   it.each<[string, Step[], RegExp]>([
     [
       "the fix for an ambiguous name doesn't take a site off its proxy's network",
@@ -533,7 +533,7 @@ describe('suggested read-only commands that show the cause', () => {
     const seen = await readObservation(swarm.client);
     const tasks = seen.tasks!.map((task) => ({ ...task, Status: { ...task.Status, ...status } }));
     const { command } = diagnose({ ...seen, tasks, now: seen.now + 1_800_000 }).problems.find(
-      (finding) => finding.code === code,
+      (problem) => problem.code === code,
     )!;
     expect(await swarm.run(command!, 'swarm-2')).toMatchObject({ code: 0, out: expect.stringMatching(shows) });
   });
@@ -554,11 +554,11 @@ describe('commands suggested by the network probe', () => {
       `docker service create -d --name client --network old ${on2} alpine sleep 1d`,
       30,
     ]);
-    const findings = await probed(swarm, 'old');
+    const problems = await probed(swarm, 'old');
     // The commands for ESP, IPVS and the MTU write, and each needs its own result of the probe.
-    expect(troubles(findings).join()).not.toMatch(/iptables|modprobe|network create/);
+    expect(troubles(problems).join()).not.toMatch(/iptables|modprobe|network create/);
 
-    const { command } = findings.find(({ code }) => code === 'vxlan-blocked')!;
+    const { command } = problems.find(({ code }) => code === 'vxlan-blocked')!;
     await take(swarm, ['docker service update -d --args "ping tasks.app" client', 30]);
     const { out } = await swarm.run(`timeout 20 ${command}`, 'swarm-2');
     expect(out).toMatch(/4789: VXLAN/);
@@ -575,9 +575,9 @@ describe('commands suggested by the network probe', () => {
   ])('the command that the probe suggests for %s makes the next probe pass', async (code, fault, network) => {
     const swarm = await swarmWithShell();
     await take(swarm, [`docker network create -d overlay ${code === 'esp-blocked' ? '-o encrypted' : ''} old`, fault]);
-    const findings = await probed(swarm, 'old');
-    expect(findings.map((finding) => finding.code)).toEqual([code]);
-    const command = findings[0]!.command!.replace('NAME', 'new');
+    const problems = await probed(swarm, 'old');
+    expect(problems.map((problem) => problem.code)).toEqual([code]);
+    const command = problems[0]!.command!.replace('NAME', 'new');
     expect(await swarm.run(command, network === 'old' ? 'swarm-3' : undefined)).toMatchObject({ code: 0 });
     await swarm.pass(120);
     expect(troubles(await probed(swarm, network))).toEqual([]);

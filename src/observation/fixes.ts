@@ -14,7 +14,7 @@ import { nodeMeetsConstraints } from './slots';
 import type { SwarmProblem } from './swarm-problem';
 import { hostnameOf, shortList } from './swarm-problem';
 
-/** The fields of a finding that say what to do. */
+/** The fields of a problem that say what to do. */
 export type Advice = Pick<SwarmProblem, 'fix' | 'command' | 'repair'>;
 
 /** One change of a service's spec, for `docker service update` and for a stack file. */

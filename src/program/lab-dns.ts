@@ -26,7 +26,7 @@ export async function explainQuery(
 
     const directory = new Directory(model.objects, askers, tried);
     const context = queryContextOf(findAsker(question.from, askers), { resolver: client.lab, directory });
-    return formatFinding(await explainDnsReply(question, response, context));
+    return formatExplanation(await explainDnsReply(question, response, context));
   } finally {
     model.stop();
   }
@@ -43,7 +43,7 @@ async function tryConnections(client: EngineClient, model: ClusterModel) {
   return tried;
 }
 
-function formatFinding({ sentence, targets, causes }: Explanation): string {
+function formatExplanation({ sentence, targets, causes }: Explanation): string {
   const addresses = targets.flatMap((target) => [
     `  ${formatTarget(target)}`,
     ...(target.behind ?? []).map((task) => `    ${formatTarget(task)}`),

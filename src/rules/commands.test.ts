@@ -339,7 +339,7 @@ it.each<[string, string, (holds: boolean) => Partial<Observation>]>([
 ])('the diagnosis suggests "%s" only if %s', (command, _, swarmOf) => {
   function report(holds: boolean): string {
     const { problems } = diagnose({ now: Date.parse(at(100)), nodes: [node('up'), node('other')], ...swarmOf(holds) });
-    return troubles(problems.map((finding) => ({ ...finding, severity: 'error' }))).join('\n');
+    return troubles(problems.map((problem) => ({ ...problem, severity: 'error' }))).join('\n');
   }
 
   expect(report(true)).toContain(command);

@@ -1,7 +1,7 @@
 // The causes whose evidence lies in another object than the one that fails.
 import { expect, it } from 'vitest';
 import { diagnose, readObservation } from '../diagnosis';
-import { findingsAt, taskAt } from '../diagnosis/testing/findings';
+import { problemsAt, taskAt } from '../diagnosis/testing/problems';
 import { testSwarm, troubles, withEngines } from '../diagnosis/testing/swarm';
 import { port } from '../diagnosis/testing/timeline';
 import { english } from '../formats/message';
@@ -32,10 +32,10 @@ it("blames the image's health check for a server's exits, if the manager shows t
     ['ready', 165, 165],
   ] as const;
 
-  expect(findingsAt(167, port, exits, { failedChecks: new Map([[taskAt(130), '']]) })).toMatchObject([
+  expect(problemsAt(167, port, exits, { failedChecks: new Map([[taskAt(130), '']]) })).toMatchObject([
     { code: 'unhealthy' },
   ]);
-  expect(findingsAt(167, port, exits)).toMatchObject([{ code: 'exit-loop' }]);
+  expect(problemsAt(167, port, exits)).toMatchObject([{ code: 'exit-loop' }]);
 });
 
 it.each([

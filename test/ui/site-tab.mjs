@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { buildSite, serveSite } from '../../scripts/build/site.mjs';
 import { repo, startBrowser } from '../host/host.mjs';
-import { findings } from './accessibility.mjs';
+import { findViolations } from './accessibility.mjs';
 
 /** Drives the built website in a browser tab, for the UI walks. */
 export class SiteTab {
@@ -56,10 +56,10 @@ export class SiteTab {
     }
   }
 
-  /** Returns axe-core's findings for the page and its iframes. */
+  /** Returns axe-core's findViolations for the page and its iframes. */
   async accessibility() {
     const found = [];
-    for (const frame of this.page.frames()) found.push(...(await findings(frame, 'body')));
+    for (const frame of this.page.frames()) found.push(...(await findViolations(frame, 'body')));
     return found;
   }
 

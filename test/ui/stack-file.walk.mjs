@@ -1,4 +1,4 @@
-// Edits a stack file with mistakes: diagnostics while typing, quick fixes, and the pages that explain them.
+// Edits a stack file with problems: underlines while typing, quick fixes, and the pages that explain them.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -39,7 +39,7 @@ async function problems(workbench) {
 /** Opens the quick fixes at the cursor, and returns the one with this title. */
 async function offered(workbench, title) {
   const fix = workbench.page.locator('.action-widget').getByText(title);
-  // Retries, because on a busy machine the menu closes when more diagnostics arrive.
+  // Retries, because on a busy machine the menu closes when more underlines arrive.
   await workbench.until(async () => {
     await workbench.press('Control+.');
     return fix.waitFor({ timeout: 3000 }).then(
@@ -66,7 +66,7 @@ async function fixProblems(workbench, step) {
       assert.doesNotMatch(await menuOf(name), /Stack|Run It Here/);
   });
 
-  await step('the Problems panel lists the mistakes of a stack file', async () => {
+  await step('the Problems panel lists the problems of a stack file', async () => {
     await workbench.openFile('faulty-stack.yml');
     await workbench.page.locator('.squiggly-error').first().waitFor();
     await workbench.runCommand('Problems: Focus on Problems View');
@@ -105,7 +105,7 @@ async function fixProblems(workbench, step) {
   });
 
   await step(
-    'an override file is checked with its base, and a repeated mistake has one message and one fix',
+    'an override file is checked with its base, and a repeated problem has one message and one fix',
     async () => {
       const both = (entry) => `services:\n  web:\n    ${entry}\n  api:\n    ${entry}\n`;
       fs.writeFileSync(path.join(workbench.folder, 'shop-stack.yml'), both('image: node:22-alpine'));
@@ -138,7 +138,7 @@ async function fixProblems(workbench, step) {
     },
   );
 
-  await step('hovering over a mistake in a stack file shows its explanation', async () => {
+  await step('hovering over a problem in a stack file shows its explanation', async () => {
     await workbench.theme('light');
     await workbench.goTo(11, 24);
     await workbench.press('Control+K', 'Control+I');
@@ -146,7 +146,7 @@ async function fixProblems(workbench, step) {
     await workbench.shot('hover-light');
   });
 
-  await step('a quick fix silences a finding on its line', async () => {
+  await step('a quick fix silences a problem on its line', async () => {
     await workbench.press('Escape');
     const isListed = async () => (await problems(workbench)).join(' ').includes('routing mesh');
     assert.ok(await isListed());

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { installVsix, repo, startBrowser, startServer, usualViewport } from '../host/host.mjs';
-import { findings } from './accessibility.mjs';
+import { findViolations } from './accessibility.mjs';
 import { until } from './until.mjs';
 
 const takesShots = process.env.UI_SHOTS !== '0';
@@ -819,6 +819,6 @@ export class Workbench {
 
   /** Returns the accessibility violations that axe-core finds in a part of the workbench, or in a webview's `frame`. */
   accessibility(selector = '.sidebar', frame = this.page.mainFrame()) {
-    return findings(frame, selector);
+    return findViolations(frame, selector);
   }
 }

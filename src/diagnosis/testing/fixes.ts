@@ -121,7 +121,7 @@ export async function commandOf({ steps, code, words = {}, managers }: Case, bef
   const swarm = await swarmWithShell(managers);
   await take(swarm, [...before, ...steps, 40]);
   const { problems } = await fullReport({ swarm: await readForReport(swarm.client), host: nodeTimers });
-  const { command, fix } = problems.find((finding) => finding.code === code) ?? {};
+  const { command, fix } = problems.find((problem) => problem.code === code) ?? {};
   expect(command, troubles(problems).join('\n')).toBeDefined();
   return { swarm, fix: english(fix!), command: command!.replace(/\b[A-Z]{4,}\b/g, (word) => words[word] ?? word) };
 }
@@ -135,7 +135,7 @@ export async function expectWell(swarm: Swarm, code: string): Promise<void> {
   const seen = await readObservation(swarm.client);
   const { problems } = reportOf(seen);
   expect(troubles(problems)).toEqual([]);
-  expect(problems.map((finding) => finding.code)).not.toContain(code);
+  expect(problems.map((problem) => problem.code)).not.toContain(code);
   for (const service of seen.services!)
     expect(stateOf(service, tasksByService(seen).get(service.ID) ?? [], seen).kind).toBe('well');
 }

@@ -86,8 +86,8 @@ export const withEngines = (nodes: readonly Node[], versions: Readonly<Record<st
   });
 
 /** Formats each error and warning as one text. */
-export const troubles = (findings: readonly SwarmProblem[]): string[] =>
-  findings
+export const troubles = (problems: readonly SwarmProblem[]): string[] =>
+  problems
     .filter(({ severity }) => severity !== 'note')
     .map(
       ({ severity, code, subject, message, evidence, fix, command }) =>

@@ -67,13 +67,8 @@ export const presentTime = (): string =>
   new Date().toLocaleString(vscode.env.language, { dateStyle: 'medium', timeStyle: 'short' });
 
 /** Shows a whole forecast. Its button closes the page, and calls `apply`. */
-export function showChangePage(
-  app: App,
-  question: string,
-  findings: ForecastFacts,
-  apply: () => Promise<unknown>,
-): void {
-  const panel = openPlanPanel(t('Forecast of the change to {0}', findings.swarm), {
+export function showChangePage(app: App, question: string, facts: ForecastFacts, apply: () => Promise<unknown>): void {
+  const panel = openPlanPanel(t('Forecast of the change to {0}', facts.swarm), {
     viewColumn: vscode.ViewColumn.Active,
   });
   const offer = offerChange(() => {
@@ -91,10 +86,10 @@ export function showChangePage(
 
   const lineUrl = (path: string, line: number) => linkToLine(vscode.Uri.file(path), line);
   const options = { question, lineUrl, applyLink: offer.link, time: presentTime(), nonce: crypto.randomUUID() };
-  panel.webview.html = forecastPage(findings, options);
+  panel.webview.html = forecastPage(facts, options);
 
-  if (typeof findings.forecast === 'string') return;
-  void mapOfPlan(app, findings.forecast).then((map) => {
-    if (map && isOpen) panel.webview.html = forecastPage(findings, { ...options, map });
+  if (typeof facts.forecast === 'string') return;
+  void mapOfPlan(app, facts.forecast).then((map) => {
+    if (map && isOpen) panel.webview.html = forecastPage(facts, { ...options, map });
   });
 }

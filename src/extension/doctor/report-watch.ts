@@ -48,13 +48,13 @@ export class ReportWatch {
   constructor(
     private readonly model: ClusterModel,
     swarm: Observation,
-    findings: readonly SwarmProblem[],
+    problems: readonly SwarmProblem[],
   ) {
     this.#examined = statesOf(swarm);
 
     const all = [...this.#examined.services.keys()];
-    const problems = findings.filter(({ severity }) => severity === 'error');
-    this.#troubled = new Set(problems.flatMap(({ serviceIDs = all }) => serviceIDs));
+    const errors = problems.filter(({ severity }) => severity === 'error');
+    this.#troubled = new Set(errors.flatMap(({ serviceIDs = all }) => serviceIDs));
   }
 
   /** Returns a sentence about a difference between the report and the model, if there is one. */

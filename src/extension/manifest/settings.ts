@@ -204,7 +204,7 @@ export const settingTexts: {
   'stackFiles.ignore': {
     group: 'stack',
     text: [
-      'Codes of diagnostics to hide, such as `local-data`. The comment `# swarmscope-ignore local-data` does the same for one file.',
+      'Codes of problems to hide, such as `local-data`. The comment `# swarmscope-ignore local-data` does the same for one file.',
       '要略去的问题的代码，例如 `local-data`。注释 `# swarmscope-ignore local-data` 对单个文件有同样的效果。',
     ],
   },

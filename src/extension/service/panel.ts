@@ -31,7 +31,7 @@ export class ServicePanel {
   #name = '';
   #log: RecentLog | undefined;
   #isClosed = false;
-  /** The fix of the last finding, after a copy has tried it. */
+  /** The fix of the last problem, after a copy has tried it. */
   #tried: { readonly key: string; fix: Pick<SwarmProblem, 'fix' | 'command' | 'mayRollBack'> } | undefined;
 
   constructor(
@@ -107,22 +107,22 @@ export class ServicePanel {
     void this.tab.webview.postMessage(service ? this.#build(service) : buildMissingPage(this.#name));
   }
 
-  /** Returns the service's worst finding. It has only general advice until a copy has tried its fix, once for each spec. */
+  /** Returns the service's worst problem. It has only general advice until a copy has tried its fix, once for each spec. */
   #findCause({ ID, Version }: Service): SwarmProblem | undefined {
-    const finding = this.#app.model.health.of(ID);
-    if (!finding?.repair) return finding;
+    const problem = this.#app.model.health.of(ID);
+    if (!problem?.repair) return problem;
 
-    const key = JSON.stringify([ID, Version, finding.repair.steps]);
+    const key = JSON.stringify([ID, Version, problem.repair.steps]);
     if (this.#tried?.key !== key) {
-      this.#tried = { key, fix: { fix: finding.repair.title, command: undefined } };
-      void this.#tryFix(finding, key);
+      this.#tried = { key, fix: { fix: problem.repair.title, command: undefined } };
+      void this.#tryFix(problem, key);
     }
-    return { ...finding, ...this.#tried.fix };
+    return { ...problem, ...this.#tried.fix };
   }
 
-  async #tryFix(finding: SwarmProblem, key: string): Promise<void> {
+  async #tryFix(problem: SwarmProblem, key: string): Promise<void> {
     const { triedProblem } = await import('../doctor/tried-problem');
-    const { fix, command, mayRollBack } = await triedProblem(this.#app, finding);
+    const { fix, command, mayRollBack } = await triedProblem(this.#app, problem);
     if (this.#tried?.key === key) this.#tried.fix = { fix, command, mayRollBack };
     this.#draw();
   }

@@ -46,7 +46,7 @@ describe('the checks of a stack file', () => {
     ]);
   });
 
-  it('check reports a mistake in a YAML anchor once, although several services use the anchor', () => {
+  it('check reports a problem in a YAML anchor once, although several services use the anchor', () => {
     const text = 'x-all: &all {dns_opt: [x]}\nservices:\n  a: {<<: *all, image: x}\n  b: {<<: *all, image: x}\n';
     expect(diagnose(text).map(({ code }) => code)).toEqual(['unknown-key']);
   });
@@ -83,11 +83,11 @@ describe('the checks of a stack file', () => {
     ['services: {a: {image: x}}\nnetworks: {default: {ipam: {config: [{subnet: 172.18.4.0/24}]}}}', 'docker_gwbridge'],
     ['services: {a: {image: x, environment: {A: "Zx81$"}}}', ': (hidden)'],
     ['services: {a: {image: x, healthcheck: {test: [CMD, redis-cli -a Zx81 ping]}}}', '-a (hidden) ping'],
-  ])('check reports exactly one message for the mistake in %j', (text, words) => {
+  ])('check reports exactly one message for the problem in %j', (text, words) => {
     expect(diagnose(text).map(({ message }) => english(message))).toEqual([expect.stringContaining(words)]);
   });
 
-  it('groupDiagnostics merges all unset variables into one message, and likewise each ignored key', () => {
+  it('groupProblems merges all unset variables into one message, and likewise each ignored key', () => {
     const one = (name: string) => `  ${name}: {image: x, user: $${name}, build: ., restart: always}\n`;
     const found = diagnose(`services:\n${one('a')}${one('b')}`);
     expect(found).toHaveLength(6);
@@ -100,7 +100,7 @@ describe('the checks of a stack file', () => {
     ]);
   });
 
-  it('groupDiagnostics returns one message for each cause, which lists the other affected services', () => {
+  it('groupProblems returns one message for each cause, which lists the other affected services', () => {
     const told = (text: string, files = {}) =>
       groupProblems(diagnose(text, undefined, undefined, files)).map(({ message }) => english(message));
     const each = (body: (name: string) => string) =>
@@ -128,7 +128,7 @@ describe('the checks of a stack file', () => {
     ]);
   });
 
-  it('groupDiagnostics combines the quick fixes of a merged message, unless their edits collide', () => {
+  it('groupProblems combines the quick fixes of a merged message, unless their edits collide', () => {
     const fixes = (text: string) =>
       groupProblems(diagnose(text))[0]!.fixes.map((fix) => [english(fix.title), editsOf(fix).length]);
     const two = (body: string) => `services:\n  a: {image: x, ${body}}\n  b: {image: x, ${body}}\n`;
@@ -177,7 +177,7 @@ describe('the checks of a stack file', () => {
     expect([severities('read_only: true'), severities('user: nginx')]).toEqual([['note'], ['note']]);
   });
 
-  it('a swarmscope-ignore comment silences a finding, unless Docker would refuse the file', () => {
+  it('a swarmscope-ignore comment silences a problem, unless Docker would refuse the file', () => {
     const text =
       'services: {a: {image: x, user: $A, restart: always, odd: 1}} # swarmscope-ignore ignored-key, unknown-key\r\n';
     expect(diagnose(text).map(({ code }) => code)).toEqual(['unset-variable', 'unknown-key']);

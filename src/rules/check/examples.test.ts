@@ -37,7 +37,7 @@ for (const [cause, examples] of await loadExamples()) {
   if (!cause.inFiles && !cause.inRefusedFiles && examples.length === 0) continue;
 
   const code = codeIn('check', cause);
-  const isOfCause = (finding: FileProblem) => finding.code === code;
+  const isOfCause = (problem: FileProblem) => problem.code === code;
 
   it(`check reports ${code} only for the faulty file: ${cause.page.title}`, async () => {
     expect(examples, `${cause.code}.examples.ts`).not.toEqual([]);

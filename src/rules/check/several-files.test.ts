@@ -20,7 +20,7 @@ const base = (body: string, rest = objects) => web(`image: x, ${body}`, rest);
 function messagesOf(code: string, a: string, b: string): string[] {
   const texts: Record<string, string> = { a, b };
   return checkStacks([{ stack: load(texts) }])
-    .filter((finding) => finding.code === code)
+    .filter((problem) => problem.code === code)
     .map(({ file, range, message }) => `${file} ${texts[file]!.slice(range.start, range.end)}: ${english(message)}`);
 }
 
@@ -64,7 +64,7 @@ describe('settings that are lost when two stack files are merged', () => {
     expect(messagesOf('lost-in-merge', a, b)).toEqual([]);
   });
 
-  it('a finding about a mount in merged files points to the file that declares the mount', () => {
+  it('a problem about a mount in merged files points to the file that declares the mount', () => {
     expect(messagesOf('local-data', base('volumes: ["./z:/z"]'), web('volumes: ["/mnt/a:/a"]'))).toEqual([
       expect.stringMatching(/^a ".\/z:\/z": Each node has its own copy of ".\/z"/),
     ]);

@@ -46,8 +46,8 @@ it('no fix writes an unknown part into the file', () => {
 });
 
 it('a message shows another tool’s placeholder as it is written', () => {
-  const [finding] = problemsOf('anonymous-volume', one({ volumes: ['/srv/{{ site }}'] }));
-  expect(finding?.message).toContain('"/srv/{{ site }}"');
+  const [problem] = problemsOf('anonymous-volume', one({ volumes: ['/srv/{{ site }}'] }));
+  expect(problem?.message).toContain('"/srv/{{ site }}"');
 });
 
 it.each<object>([
@@ -75,12 +75,12 @@ it.each<object>([
       c: { image: 'nginx', networks: ['${NETWORK}'] },
     },
   },
-])('check finds no mistake that the variables of %j may put right', (stack) => {
+])('check finds no problem that the variables of %j may put right', (stack) => {
   const files = [{ name: 'a.yml', text: stringify(stack) }];
   const loaded = loadStack({ files, folder: '/repo', env: {}, keepUnset: true });
   const found = checkStacks([{ stack: loaded, name: 'shop' }], { cluster: readCluster(JSON.stringify(cluster)) });
 
-  const mistakes = found.filter(({ code }) => code !== 'unset-variable' && code !== 'ignored-key');
-  expect(mistakes.map(({ message }) => english(message))).toEqual([]);
+  const problems = found.filter(({ code }) => code !== 'unset-variable' && code !== 'ignored-key');
+  expect(problems.map(({ message }) => english(message))).toEqual([]);
   expect(hasUnknownPart(found.map(({ message }) => message))).toBe(false);
 });

@@ -22,7 +22,7 @@ export function reportAtHost(
   report.add(layer, path, severity, message, { part: partOf(reference), host: reference.host, ...details });
 }
 
-/** A variable of an env file or of a base file may be unused in this service, so its mistake is only a warning. */
+/** A variable of an env file or of a base file may be unused in this service, so its problem is only a warning. */
 export const severityAtHost = (reference: Reference, isDoubtful = false): Severity =>
   isDoubtful || reference.in.layer ? 'warning' : 'error';
 

@@ -16,7 +16,7 @@ describe('a name that no service has', () => {
     expect(isReported('unknown-name', { services: { web: onHost }, networks })).toBe(false);
   });
 
-  it('is no mistake of a command that only stores it', () => {
+  it('isn’t a problem in a command that only stores it', () => {
     const web = calling('billing', { image: 'traefik:1.7', command: ['storeconfig'] });
     expect(isReported('unknown-name', { services: { web } })).toBe(false);
   });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { problemsOf } from '../check/testing/problems';
 
-const findings = (service: object, others: object = {}) =>
+const problems = (service: object, others: object = {}) =>
   problemsOf('own-name-too-late', {
     services: { broker: { image: 'acme/broker', healthcheck: { test: 'ping' }, ...service }, ...others },
   });
@@ -16,7 +16,7 @@ describe('a server that needs its own name to become healthy', () => {
     ['a flag', { command: 'serve --listen-addr=broker:26257' }],
     ['the advertised address that its check follows', { ...advertised, healthcheck: { test: 'kafka-topics --list' } }],
   ])('is found by %s', (_, service) => {
-    expect(findings(service).map(({ marked }) => marked)).toEqual(['broker']);
+    expect(problems(service).map(({ marked }) => marked)).toEqual(['broker']);
   });
 
   it.each<[string, object]>([
@@ -30,15 +30,15 @@ describe('a server that needs its own name to become healthy', () => {
     ['a template may give it that hostname', { ...voters, hostname: '{{.Service.Name}}' }],
     ['extra_hosts has the name', { ...voters, extra_hosts: ['broker:127.0.0.1'] }],
   ])('is not reported if %s', (_, service) => {
-    expect(findings(service)).toEqual([]);
+    expect(problems(service)).toEqual([]);
   });
 
   it('is not reported for the name of another service', () => {
-    expect(findings({ environment: { QUORUM_VOTERS: '1@peer:9093' } }, { peer: { image: 'x' } })).toEqual([]);
+    expect(problems({ environment: { QUORUM_VOTERS: '1@peer:9093' } }, { peer: { image: 'x' } })).toEqual([]);
   });
 
   it('gets a hostname from the quick fix, unless it has another one', () => {
-    expect(findings(voters)[0]?.fixed).toContain('hostname: broker\n');
-    expect(findings({ ...voters, hostname: 'other' })).toMatchObject([{ fixed: undefined }]);
+    expect(problems(voters)[0]?.fixed).toContain('hostname: broker\n');
+    expect(problems({ ...voters, hostname: 'other' })).toMatchObject([{ fixed: undefined }]);
   });
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findingsAt } from '../../diagnosis/testing/findings';
+import { problemsAt } from '../../diagnosis/testing/problems';
 import type { ServiceFacts } from '../../diagnosis/testing/timeline';
 import { problemsOf } from '../check/testing/problems';
 
@@ -9,9 +9,9 @@ it.each([
 ])('the reasons of %i nodes are cut: %s', (count, isCut) => {
   const nodes = Array.from({ length: count }, (_, index) => ({ name: `n${index}`, role: 'manager' }));
   const web = { image: 'nginx', deploy: { placement: { constraints: ['node.labels.disk == ssd'] } } };
-  const [finding] = problemsOf('no-suitable-node', { services: { web } }, { cluster: { nodes } });
+  const [problem] = problemsOf('no-suitable-node', { services: { web } }, { cluster: { nodes } });
 
-  expect(finding?.message.includes(' more')).toBe(isCut);
+  expect(problem?.message.includes(' more')).toBe(isCut);
 });
 
 it.each<[string, ServiceFacts['Mode'], string]>([
@@ -21,6 +21,6 @@ it.each<[string, ServiceFacts['Mode'], string]>([
 ])('no node for %s in the mode %j gives a %s', (constraint, Mode, severity) => {
   const facts = { Mode, task: { Placement: { Constraints: [constraint] } } };
 
-  expect(findingsAt(100, facts, [])).toMatchObject([{ code: 'runs-nowhere', severity }]);
-  expect(findingsAt(100, facts, [], { nodes: [] })).toEqual([]);
+  expect(problemsAt(100, facts, [])).toMatchObject([{ code: 'runs-nowhere', severity }]);
+  expect(problemsAt(100, facts, [], { nodes: [] })).toEqual([]);
 });

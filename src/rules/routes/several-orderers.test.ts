@@ -5,7 +5,7 @@ import { problemsOf } from '../check/testing/problems';
 const stackOf = (deploy: object, challenge = 'tlschallenge') => ({
   services: { proxy: { image: 'traefik:v3.6', command: [`--certificatesresolvers.le.acme.${challenge}`], deploy } },
 });
-const findings = (stack: object, surroundings?: Surroundings) => problemsOf('several-orderers', stack, surroundings);
+const problems = (stack: object, surroundings?: Surroundings) => problemsOf('several-orderers', stack, surroundings);
 
 const global = (...constraints: string[]) => ({ mode: 'global', placement: { constraints } });
 const cluster = {
@@ -30,7 +30,7 @@ describe('a Traefik that orders certificates', () => {
     ['a task on each of two nodes', global(), { cluster }, ['warning global']],
     ['a task on the only manager', global('node.role == manager'), { cluster }, []],
   ])('is judged by its tasks: %s', (_, deploy, surroundings, expected) => {
-    const found = findings(stackOf(deploy), surroundings);
+    const found = problems(stackOf(deploy), surroundings);
     expect(found.map(({ severity, marked }) => `${severity} ${marked}`)).toEqual(expected);
   });
 
@@ -38,11 +38,11 @@ describe('a Traefik that orders certificates', () => {
     ['httpchallenge.entrypoint=web', 'challenge may reach a task that didn’t order it'],
     ['dnschallenge.provider=manual', 'orders each certificate several times'],
   ])('with %s is told that it %s', (challenge, harm) => {
-    expect(findings(stackOf({ replicas: 2 }, challenge))[0]?.message).toContain(harm);
+    expect(problems(stackOf({ replicas: 2 }, challenge))[0]?.message).toContain(harm);
   });
 
   it('is not confused with a service of the same name in another stack', () => {
     const stack = { services: { proxy: { image: 'nginx', deploy: { replicas: 2 } } } };
-    expect(findings(stack, { beside: [stackOf({ replicas: 2 })] })).toEqual([]);
+    expect(problems(stack, { beside: [stackOf({ replicas: 2 })] })).toEqual([]);
   });
 });

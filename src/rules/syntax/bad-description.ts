@@ -18,7 +18,7 @@ export const badDescription: Cause = {
   },
 };
 
-/** Reports a mistake under `x-swarmscope`. Docker ignores that key, so only simulations suffer from it. */
+/** Reports a problem under `x-swarmscope`. Docker ignores that key, so only simulations suffer from it. */
 function checkDescriptions({ view }: FileFacts, report: Report): void {
   for (const [name, service] of view.services) {
     const fault = descriptionFault({ ...service, extras: omitUnknown(service.extras) }, name);

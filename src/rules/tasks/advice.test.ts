@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Mount, TaskSpec } from '../../api';
-import type { Row } from '../../diagnosis/testing/findings';
-import { findingsAt, taskAt } from '../../diagnosis/testing/findings';
+import type { Row } from '../../diagnosis/testing/problems';
+import { problemsAt, taskAt } from '../../diagnosis/testing/problems';
 import { at, restart } from '../../diagnosis/testing/timeline';
 import { problemsOf } from '../check/testing/problems';
 
@@ -10,19 +10,19 @@ const crashes = (status: number) => [0, 6, 12].map((start): Row => [status, star
 
 describe('the advice for a crash', () => {
   it('names a reboot only for a single exit with 255, and restarts only a service that never restarts', () => {
-    const [once] = findingsAt(20, { task: restart('none') }, [[255, 0, 10]]);
-    const [restarting] = findingsAt(12, {}, [[255, 0, 10]]);
+    const [once] = problemsAt(20, { task: restart('none') }, [[255, 0, 10]]);
+    const [restarting] = problemsAt(12, {}, [[255, 0, 10]]);
 
     expect(once?.text).toContain('rebooted');
     expect(once?.command).toBe('docker service update --force app');
     expect(restarting?.text).toContain('rebooted');
     expect(restarting?.command).toBeUndefined();
-    expect(findingsAt(20, {}, crashes(255))[0]?.text).not.toContain('rebooted');
+    expect(problemsAt(20, {}, crashes(255))[0]?.text).not.toContain('rebooted');
   });
 
   it('points to the logs only if there are any', () => {
     const textOf = (task: TaskSpec, logs?: Map<string, string[]>) =>
-      findingsAt(20, { task }, crashes(1), logs && { logs })[0]?.text;
+      problemsAt(20, { task }, crashes(1), logs && { logs })[0]?.text;
 
     expect(textOf({})).toContain("Look for the error in the service's logs");
     expect(textOf({ LogDriver: { Name: 'none' } })).toContain('discards its output');
@@ -36,7 +36,7 @@ it.each([
   ['something else went wrong', ['start-failed']],
   ['No such image: app:2', ['image-missing']],
 ])('a task that is rejected with %j has one cause', (error, codes) => {
-  expect(findingsAt(60, {}, [rejected(error)]).map(({ code }) => code)).toEqual(codes);
+  expect(problemsAt(60, {}, [rejected(error)]).map(({ code }) => code)).toEqual(codes);
 });
 
 describe('the advice for a missing folder', () => {
@@ -44,7 +44,7 @@ describe('the advice for a missing folder', () => {
   const mounting = (more: Partial<Mount> = {}): TaskSpec => ({
     ContainerSpec: { Image: 'app:2', Mounts: [{ Type: 'bind', Source: '/srv/rows', Target: '/data', ...more }] },
   });
-  const adviceFor = (task: TaskSpec, ...earlier: Row[]) => findingsAt(60, { task }, [...earlier, missing])[0];
+  const adviceFor = (task: TaskSpec, ...earlier: Row[]) => problemsAt(60, { task }, [...earlier, missing])[0];
 
   it('names the other nodes that may have the data, also for a template', () => {
     expect(adviceFor(mounting())?.text).toContain('may be on another node');
@@ -61,7 +61,7 @@ describe('the advice for a missing folder', () => {
   });
 
   it('creates no folder in the place of a file', () => {
-    const commandFor = (task: TaskSpec) => findingsAt(60, { task, changed: 50 }, [missing])[0]?.command;
+    const commandFor = (task: TaskSpec) => problemsAt(60, { task, changed: 50 }, [missing])[0]?.command;
 
     expect(commandFor(mounting())).toBe('mkdir -p /srv/rows');
     expect(commandFor(mounting({ Target: '/app/rows.db' }))).toBeUndefined();
@@ -74,8 +74,8 @@ it('a failed health check with curl suggests that the image lacks it, unless the
   const rows: Row[] = [['failed', 0, 90, { Status: { State: 'failed', Err, Timestamp: at(90) } }]];
   const failedChecks = new Map([[taskAt(0), 'refused']]);
 
-  expect(findingsAt(92, { task }, rows)[0]?.text).toContain('Many images lack curl');
-  expect(findingsAt(92, { task }, rows, { failedChecks })[0]?.text).not.toContain('Many images lack');
+  expect(problemsAt(92, { task }, rows)[0]?.text).toContain('Many images lack curl');
+  expect(problemsAt(92, { task }, rows, { failedChecks })[0]?.text).not.toContain('Many images lack');
 });
 
 it.each([

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Task } from '../../api';
-import type { Row } from '../../diagnosis/testing/findings';
-import { findingsAt, taskAt } from '../../diagnosis/testing/findings';
+import type { Row } from '../../diagnosis/testing/problems';
+import { problemsAt, taskAt } from '../../diagnosis/testing/problems';
 import type { ServiceFacts } from '../../diagnosis/testing/timeline';
 import { at, checked, image, port, restart, serviceOf, taskOf } from '../../diagnosis/testing/timeline';
 
@@ -20,7 +20,7 @@ describe('a service that has crashed', () => {
 
   function codes(facts: ServiceFacts, last: Row[0], dbStarted: number) {
     const peer = { services: [db], tasks: [taskOf(db, 'running', dbStarted, dbStarted)] };
-    return findingsAt(200, facts, [...crashes, [last, 180, 190]], peer).map(({ code }) => code);
+    return problemsAt(200, facts, [...crashes, [last, 180, 190]], peer).map(({ code }) => code);
   }
 
   it('has recovered once its database has come up and its health check passes', () => {
@@ -33,10 +33,10 @@ describe('a service that has crashed', () => {
   });
 
   it('gets the command for a restart too, if it has used up its attempts', () => {
-    const [finding] = findingsAt(200, { task: { RestartPolicy: { MaxAttempts: 2 } } }, crashes);
+    const [problem] = problemsAt(200, { task: { RestartPolicy: { MaxAttempts: 2 } } }, crashes);
 
-    expect(finding?.command).toMatch(/^docker service logs/);
-    expect(finding?.text).toContain('To restart the service, run: docker service update --force app');
+    expect(problem?.command).toMatch(/^docker service logs/);
+    expect(problem?.text).toContain('To restart the service, run: docker service update --force app');
   });
 });
 
@@ -46,7 +46,7 @@ describe('a service whose tasks exit with 0 when their health check would fail',
     [0, 35, 75],
     ['ready', 75, 75],
   ];
-  const textOf = (facts: ServiceFacts, more = {}) => findingsAt(78, { task: checked, ...facts }, exits, more)[0]?.text;
+  const textOf = (facts: ServiceFacts, more = {}) => problemsAt(78, { task: checked, ...facts }, exits, more)[0]?.text;
 
   it('is probably unhealthy, and may be meant to exit unless it is a server', () => {
     expect(textOf({})).toMatch(/probably fails.*Health check: probe.*one-shot=true/);
@@ -68,9 +68,9 @@ describe('a service whose tasks exit with 0 when their health check would fail',
     const [first] = exits;
     const once: Row[] = [first!, ['ready', 35, 35]];
 
-    expect(findingsAt(78, {}, exits)).toMatchObject([{ code: 'exit-loop' }]);
-    expect(findingsAt(38, {}, once, outputs(0, 'down'))).toMatchObject([{ code: 'unhealthy', severity: 'warning' }]);
-    expect(findingsAt(78, {}, exits, outputs(35, 'down'))).toMatchObject([
+    expect(problemsAt(78, {}, exits)).toMatchObject([{ code: 'exit-loop' }]);
+    expect(problemsAt(38, {}, once, outputs(0, 'down'))).toMatchObject([{ code: 'unhealthy', severity: 'warning' }]);
+    expect(problemsAt(78, {}, exits, outputs(35, 'down'))).toMatchObject([
       { code: 'unhealthy', severity: 'error', text: expect.stringContaining('comes from the image') },
     ]);
   });
@@ -80,13 +80,13 @@ it.each([
   ['toomanyrequests: You have reached your pull rate limit', /Wait until the limit resets/],
   ['unauthorized: authentication required', /Run docker login/],
 ])('a task that is rejected with %j gets the advice for that cause', (error, advice) => {
-  const found = findingsAt(10, { task: restart('any') }, [['rejected', 0, 1, withError('rejected', error)]]);
+  const found = problemsAt(10, { task: restart('any') }, [['rejected', 0, 1, withError('rejected', error)]]);
   expect(found).toMatchObject([{ code: 'image-missing', text: expect.stringMatching(advice) }]);
 });
 
 it('a missing image with a slip in its name gets the likely name', () => {
   const error = withError('rejected', 'No such image: ngnix:latest');
-  expect(findingsAt(10, { task: image('ngnix:latest') }, [['rejected', 0, 1, error]])[0]?.suggestedImage).toMatch(
+  expect(problemsAt(10, { task: image('ngnix:latest') }, [['rejected', 0, 1, error]])[0]?.suggestedImage).toMatch(
     /^nginx/,
   );
 });
@@ -99,10 +99,10 @@ describe('a service with data whose node has lost a label', () => {
   const waiting = (Slot: number): Row => ['pending', 50, 50, { Slot, NodeID: '', ...withError('pending', 'no node') }];
 
   it('has the label added to the node on which it ran', () => {
-    const [finding] = findingsAt(60, { task }, [['shutdown', 0, 50], waiting(1)]);
+    const [problem] = problemsAt(60, { task }, [['shutdown', 0, 50], waiting(1)]);
 
-    expect(finding?.command).toBe('docker node update --label-add disk=ssd up');
-    expect(finding?.repair?.steps).toMatchObject([{ kind: 'node', nodeID: 'up', change: { Labels: { disk: 'ssd' } } }]);
+    expect(problem?.command).toBe('docker node update --label-add disk=ssd up');
+    expect(problem?.repair?.steps).toMatchObject([{ kind: 'node', nodeID: 'up', change: { Labels: { disk: 'ssd' } } }]);
   });
 
   it('leaves the choice to the user if it ran on two nodes', () => {
@@ -110,8 +110,8 @@ describe('a service with data whose node has lost a label', () => {
       ['shutdown', 0, 50],
       ['shutdown', 0, 50, { Slot: 2, NodeID: 'drained' }],
     ];
-    const [finding] = findingsAt(60, { task, replicas: 2 }, [...ran, waiting(1), waiting(2)]);
+    const [problem] = problemsAt(60, { task, replicas: 2 }, [...ran, waiting(1), waiting(2)]);
 
-    expect([finding?.command, finding?.repair]).toEqual(['docker node update --label-add disk=ssd NODE', undefined]);
+    expect([problem?.command, problem?.repair]).toEqual(['docker node update --label-add disk=ssd NODE', undefined]);
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Mount, TaskSpec } from '../../api';
-import type { Row } from '../../diagnosis/testing/findings';
-import { findingsAt, taskAt } from '../../diagnosis/testing/findings';
+import type { Row } from '../../diagnosis/testing/problems';
+import { problemsAt, taskAt } from '../../diagnosis/testing/problems';
 import type { ServiceFacts } from '../../diagnosis/testing/timeline';
 import { at, checked, image, oneShot, port, restart } from '../../diagnosis/testing/timeline';
 import { say } from '../../formats/message';
@@ -13,7 +13,7 @@ const crashes = (status: number) => [100, 106, 112].map((start): Row => [status,
 
 describe('a stopped task that the swarm doesn’t restart', () => {
   const stopped = (facts: ServiceFacts, task: TaskSpec = {}) =>
-    findingsAt(700, { ...facts, task: { ...task, ...restart('none') } }, [['shutdown', 0, 600]])[0];
+    problemsAt(700, { ...facts, task: { ...task, ...restart('none') } }, [['shutdown', 0, 600]])[0];
 
   it('gets another restart policy only if it is a server', () => {
     expect(stopped(port)?.text).toMatch(/when its node reboots.*condition none.*publishes a port/);
@@ -29,7 +29,7 @@ describe('a stopped task that the swarm doesn’t restart', () => {
   it('has its node as the cause if that is down', () => {
     const rows: Row[] = [['shutdown', 0, 600, { NodeID: 'down' }]];
 
-    expect(findingsAt(700, { task: restart('none') }, rows)[0]?.cause).toBe('down');
+    expect(problemsAt(700, { task: restart('none') }, rows)[0]?.cause).toBe('down');
     expect(stopped({})?.cause).toBeUndefined();
   });
 
@@ -37,10 +37,10 @@ describe('a stopped task that the swarm doesn’t restart', () => {
     const facts = { ...port, task: { ...checked, ...restart('on-failure') } };
     const failedChecks = new Map([[taskAt(0), 'down']]);
 
-    expect(findingsAt(100, facts, [[0, 0, 35]], { failedChecks })).toMatchObject([
+    expect(problemsAt(100, facts, [[0, 0, 35]], { failedChecks })).toMatchObject([
       { code: 'unhealthy', severity: 'error' },
     ]);
-    expect(findingsAt(700, { Name: 'migrate', task: facts.task }, [[0, 0, 600]])).toMatchObject([
+    expect(problemsAt(700, { Name: 'migrate', task: facts.task }, [[0, 0, 600]])).toMatchObject([
       { code: 'unhealthy', severity: 'warning' },
     ]);
   });
@@ -48,7 +48,7 @@ describe('a stopped task that the swarm doesn’t restart', () => {
 
 it('a task is only probably unhealthy until the manager shows its failed check', () => {
   const facts = { ...port, task: { ...checked, ...restart('on-failure') } };
-  const reasonOf = (more = {}) => findingsAt(100, facts, [[0, 0, 35]], more)[0]?.reason;
+  const reasonOf = (more = {}) => problemsAt(100, facts, [[0, 0, 35]], more)[0]?.reason;
 
   expect(reasonOf()).toEqual(say('probably unhealthy'));
   expect(reasonOf({ failedChecks: new Map([[taskAt(0), 'down']]) })).toEqual(say('unhealthy'));
@@ -62,11 +62,11 @@ describe('a crash', () => {
     [137, 'starting', 'ran out of memory'],
     [1, 'starting', "Look for the error in the service's logs."],
   ])('with the status %i and the log %j gets its own advice', (status, line, advice) => {
-    expect(findingsAt(120, {}, crashes(status), logged(line))[0]?.text).toContain(advice);
+    expect(problemsAt(120, {}, crashes(status), logged(line))[0]?.text).toContain(advice);
   });
 
   it('of another platform’s program names the image’s platform if that is known', () => {
-    const textOf = (task: TaskSpec) => findingsAt(120, { task }, crashes(1), logged('exec format error'))[0]?.text;
+    const textOf = (task: TaskSpec) => problemsAt(120, { task }, crashes(1), logged('exec format error'))[0]?.text;
 
     expect(textOf({})).toContain('probably built for another platform');
     expect(textOf({ Placement: { Platforms: [{ OS: 'linux', Architecture: 'amd64' }] } })).toContain(
@@ -76,7 +76,7 @@ describe('a crash', () => {
 
   it('beside an old task mentions the shared files only with start-first', () => {
     const textOf = (facts: ServiceFacts) =>
-      findingsAt(120, { ...facts, update: ['paused', 100] }, [
+      problemsAt(120, { ...facts, update: ['paused', 100] }, [
         ['running', 0, 1, { Spec: image('postgres:16') }],
         ...crashes(1),
         ['ready', 118, 118],
@@ -94,5 +94,5 @@ it.each([
   ['exec format error', 'gone', /Read the task's error/],
 ])('a start that fails with %j on the node %s gets its own advice', (Err, NodeID, advice) => {
   const rows: Row[] = [['rejected', 50, 51, { NodeID, Status: { State: 'rejected', Err, Timestamp: at(51) } }]];
-  expect(findingsAt(60, {}, rows)[0]?.text).toMatch(advice);
+  expect(problemsAt(60, {}, rows)[0]?.text).toMatch(advice);
 });

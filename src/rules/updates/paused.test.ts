@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Service, Task } from '../../api';
 import { diagnoseService } from '../../diagnosis/state';
-import type { Row } from '../../diagnosis/testing/findings';
-import { findingsAt, taskAt } from '../../diagnosis/testing/findings';
+import type { Row } from '../../diagnosis/testing/problems';
+import { problemsAt, taskAt } from '../../diagnosis/testing/problems';
 import { at, image, oneShot, restart, serviceOf, swarmAt, taskOf } from '../../diagnosis/testing/timeline';
 import { english } from '../../formats/message';
 import type { ServiceView, Slot } from '../../observation/slots';
@@ -25,14 +25,14 @@ it('the diagnosis ignores a one-shot service’s paused update once the new vers
   const facts = { ...oneShot('true'), update: ['paused', 100], task: restart('none') } as const;
   const old = { Spec: { ...image('app:1'), ...restart('none') } };
 
-  expect(findingsAt(200, facts, [[0, 100, 110]])).toEqual([]);
-  expect(findingsAt(200, facts, [[0, 0, 10, old]])).toMatchObject([{ code: 'update-paused' }]);
+  expect(problemsAt(200, facts, [[0, 100, 110]])).toEqual([]);
+  expect(problemsAt(200, facts, [[0, 0, 10, old]])).toMatchObject([{ code: 'update-paused' }]);
 });
 
 it('a rollback says whether it is still under way, and is a note if someone asked for it', () => {
   const rows: Row[] = [['running', 135, 140]];
   const judge = (state: 'rollback_started' | 'rollback_completed', previous: boolean) =>
-    findingsAt(200, { update: [state, 100], previous }, rows).find(({ code }) => code === 'rolled-back');
+    problemsAt(200, { update: [state, 100], previous }, rows).find(({ code }) => code === 'rolled-back');
 
   expect(judge('rollback_started', false)?.text).toContain('is rolling back');
   expect(judge('rollback_completed', false)?.severity).toBe('warning');

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { diagnoseService } from '../../diagnosis/state';
-import type { Row } from '../../diagnosis/testing/findings';
-import { findingsAt, taskAt } from '../../diagnosis/testing/findings';
+import type { Row } from '../../diagnosis/testing/problems';
+import { problemsAt, taskAt } from '../../diagnosis/testing/problems';
 import type { ServiceFacts } from '../../diagnosis/testing/timeline';
 import { image, port, serviceOf, swarmAt, taskOf } from '../../diagnosis/testing/timeline';
 import { english } from '../../formats/message';
@@ -9,7 +9,7 @@ import { english } from '../../formats/message';
 describe('an update that was rolled back', () => {
   const facts: ServiceFacts = { update: ['rollback_completed', 100, 150], previous: false, task: image('app:1') };
   const taskBehind = (row: Row) =>
-    findingsAt(2000, facts, [row, ['running', 135, 140]]).find(({ code }) => code === 'rolled-back')?.task;
+    problemsAt(2000, facts, [row, ['running', 135, 140]]).find(({ code }) => code === 'rolled-back')?.task;
 
   it('points to the logs of a task of the failed version, if it had a container', () => {
     expect(taskBehind([1, 100, 135, { Spec: image('app:2') }])).toBe(taskAt(100));

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Service, SwarmInfo } from '../../api';
 import { diagnoseService } from '../../diagnosis/state';
-import type { Row } from '../../diagnosis/testing/findings';
-import { findingsAt, taskAt } from '../../diagnosis/testing/findings';
+import type { Row } from '../../diagnosis/testing/problems';
+import { problemsAt, taskAt } from '../../diagnosis/testing/problems';
 import type { ServiceFacts } from '../../diagnosis/testing/timeline';
 import { at, checked, image, oneShot, serviceOf, swarmAt, taskOf } from '../../diagnosis/testing/timeline';
 import { english } from '../../formats/message';
@@ -19,17 +19,17 @@ const keeping = (TaskHistoryRetentionLimit: number) => ({
 
 describe('a paused update', () => {
   it('is rolled back if the previous version ran', () => {
-    const [finding] = findingsAt(140, paused, [['shutdown', 0, 100, earlier], ...crashes(2)]);
+    const [problem] = problemsAt(140, paused, [['shutdown', 0, 100, earlier], ...crashes(2)]);
 
-    expect(finding?.command).toBe('docker service rollback app');
-    expect(finding?.text).not.toContain("couldn't confirm");
+    expect(problem?.command).toBe('docker service rollback app');
+    expect(problem?.text).not.toContain("couldn't confirm");
   });
 
   it('is rolled back with a caution if the crashes have filled the history', () => {
-    const [finding] = findingsAt(140, paused, crashes(5));
+    const [problem] = problemsAt(140, paused, crashes(5));
 
-    expect(finding?.command).toBe('docker service rollback app');
-    expect(finding?.text).toContain("couldn't confirm that the previous version worked");
+    expect(problem?.command).toBe('docker service rollback app');
+    expect(problem?.text).toContain("couldn't confirm that the previous version worked");
   });
 
   it.each<[string, ServiceFacts, Row[], Partial<Observation>]>([
@@ -44,12 +44,12 @@ describe('a paused update', () => {
     ['a rollback would repeat a one-shot service’s work', oneShot('true'), crashes(5), {}],
     ['there is no previous version', { previous: false }, crashes(5), {}],
   ])('gets no command if %s', (_, facts, rows, more) => {
-    const [finding] = findingsAt(140, { ...paused, ...facts }, rows, more);
-    expect([finding?.mayRollBack, finding?.command]).toEqual([true, undefined]);
+    const [problem] = problemsAt(140, { ...paused, ...facts }, rows, more);
+    expect([problem?.mayRollBack, problem?.command]).toEqual([true, undefined]);
   });
 
   it('shows the memory limit of a killed task, but not of one that failed by itself', () => {
-    const textOf = (status: number) => findingsAt(140, { ...paused, task: limited }, crashes(2, status))[0]?.text;
+    const textOf = (status: number) => problemsAt(140, { ...paused, task: limited }, crashes(2, status))[0]?.text;
 
     expect(textOf(137)).toContain('probably at its memory limit of 64');
     expect(textOf(1)).not.toContain('memory limit');
@@ -60,14 +60,14 @@ describe('a paused update', () => {
     const service: Service = { ...made, UpdateStatus: { State: 'paused', StartedAt: at(100), Message: taskAt(100) } };
     const tasks = [taskOf(service, 137, 100, 106), taskOf(service, 'running', 106, 112)];
 
-    const [finding] = diagnoseService(service, tasks, swarmAt(500, [service], tasks));
-    expect(finding?.evidence.map(english).join(' ')).toContain('memory limit');
+    const [problem] = diagnoseService(service, tasks, swarmAt(500, [service], tasks));
+    expect(problem?.evidence.map(english).join(' ')).toContain('memory limit');
   });
 });
 
 it('a paused rollback gets the fix for the failure of its tasks', () => {
-  const [finding] = findingsAt(140, { update: ['rollback_paused', 100], task: limited }, crashes(2, 137));
-  expect(finding?.command).toMatch(/^docker service update --limit-memory 128/);
+  const [problem] = problemsAt(140, { update: ['rollback_paused', 100], task: limited }, crashes(2, 137));
+  expect(problem?.command).toMatch(/^docker service update --limit-memory 128/);
 });
 
 describe('an update that was rolled back after an exit with 0', () => {
@@ -77,7 +77,7 @@ describe('an update that was rolled back after an exit with 0', () => {
       [0, 100, 135, { Spec: failed }],
       ['running', 135, 140],
     ];
-    return findingsAt(200, facts, rows, more)[0]?.text;
+    return problemsAt(200, facts, rows, more)[0]?.text;
   }
   const failedChecks = new Map([[taskAt(100), 'no database']]);
 

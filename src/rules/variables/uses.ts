@@ -17,7 +17,7 @@ import type { Path } from '../../stack/yaml/values';
 export const listTemplates = ({ loaded }: StackView): Template[] =>
   loaded.sources.flatMap(({ templates }) => templates);
 
-/** Returns the range of a part of a string as it is written. That may parse the file again, so only a finding asks. */
+/** Returns the range of a part of a string as it is written. That may parse the file again, so only a problem asks. */
 export function rangeInTemplate(view: StackView, path: Path, start: number, end: number): TextRange | undefined {
   const { verbatim } = view.sourceOf(path).document.locate(path);
   return verbatim && { start: verbatim.start + start, end: verbatim.start + end };

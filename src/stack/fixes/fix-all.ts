@@ -1,4 +1,4 @@
-// Applies the fixes of findings to texts in memory, and checks again until none is left.
+// Applies the fixes of problems to texts in memory, and checks again until none is left.
 import { groupBy, partitionPoint } from '../../formats/collections';
 import type { FileStep, Fix } from '../../problems/fix';
 import { findFileStep } from '../../problems/fix';
@@ -10,7 +10,7 @@ import { readOutline, slotsWithin } from './yaml/outline';
 
 export interface Checked {
   readonly found: readonly FileProblem[];
-  /** The files that may be edited, by their names in the findings. */
+  /** The files that may be edited, by their names in the problems. */
   readonly editable: ReadonlyMap<string, SourceDocument>;
 }
 
@@ -28,7 +28,7 @@ export interface FixedFile {
 
 export const isSafeFix = ({ fix }: ChosenFix): boolean => fix.isSafe === true;
 
-/** Returns the one fix of each finding that has one. */
+/** Returns the one fix of each problem that has one. */
 export function chooseFixes({ found, editable }: Checked): ChosenFix[] {
   return found.flatMap((problem) => {
     const [fix] = problem.fixes;
@@ -46,7 +46,7 @@ export async function fixAll(
   accepts: (chosen: ChosenFix) => boolean,
 ): Promise<FixedFile[]> {
   const fixed = new Map<string, FixedFile>();
-  /** The number of equal findings before each fix. If it doesn't fall, the fix isn't tried again. */
+  /** The number of equal problems before each fix. If it doesn't fall, the fix isn't tried again. */
   const counts = new Map<string, number>();
 
   for (;;) {

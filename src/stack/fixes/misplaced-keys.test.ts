@@ -45,7 +45,7 @@ it('a key moves within its anchor for each user', () => {
   expect(services).toMatchObject({ api: { deploy: { replicas: 3 } }, web: { deploy: { replicas: 3 } } });
 });
 
-it('a key leaves its anchor for one user, and the other keeps its own mistake', () => {
+it('a key leaves its anchor for one user, and the other keeps its own problem', () => {
   const text = twoUsers('x-all: &all\n  replicas: 3\n  user: app\n', 'deploy: *all');
   const { services } = applyFirstFix('unknown-key', text);
 

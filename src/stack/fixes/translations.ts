@@ -156,7 +156,7 @@ export function translationFixes(view: StackView, path: Path): Fix[] {
     if (own) translateKey(yaml, at, own);
     if (isTooOld) yaml.set(['version'], `3.${since}`);
   };
-  // A service that overrides the anchor's value has the same mistake.
+  // A service that overrides the anchor's value has the same problem.
   const fix = correctionFix(source, path, title, translate, `translate ${key}`);
 
   const keepsMeaning = (at: Path) => {

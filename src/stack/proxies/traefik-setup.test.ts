@@ -113,7 +113,7 @@ describe('the names that a project defines', () => {
 });
 
 describe('a label’s fault', () => {
-  function findings(code: string, labels: object) {
+  function problems(code: string, labels: object) {
     const proxy = { image: 'traefik:v3.6', command: ['--providers.swarm'], deploy: { labels } };
     return problemsOf(code, { services: { proxy } });
   }
@@ -125,7 +125,7 @@ describe('a label’s fault', () => {
     ['routers.a.entrypoint=web', 'Did you mean "entrypoints"?'],
     ['services.a.loadbalancer.healthcheck.novelty=1', 'Traefik has no setting "novelty" here.'],
   ])('in %s is explained with %j', (label, words) => {
-    expect(findings('traefik-setting', [`traefik.http.${label}`])[0]?.message).toContain(words);
+    expect(problems('traefik-setting', [`traefik.http.${label}`])[0]?.message).toContain(words);
   });
 
   it('names the version that removed a setting', () => {
@@ -144,8 +144,8 @@ describe('a label’s fault', () => {
     const key = 'traefik.http.routers.a.rule';
     const expected = [{ marked, message: expect.stringContaining(words) }];
 
-    expect(findings('traefik-rule', [`${key}=${rule}`])).toMatchObject(expected);
-    expect(findings('traefik-rule', { [key]: rule })).toMatchObject(expected);
+    expect(problems('traefik-rule', [`${key}=${rule}`])).toMatchObject(expected);
+    expect(problems('traefik-rule', { [key]: rule })).toMatchObject(expected);
   });
 });
 

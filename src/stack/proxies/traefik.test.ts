@@ -24,16 +24,16 @@ const shop = (...labels: string[]) => `${edge}services:
       labels:
 ${labels.map((label) => `        ${label}\n`).join('')}`;
 
-function findings(text: string, beside?: string) {
+function problems(text: string, beside?: string) {
   const others = beside ? [{ stack: load('proxy.yml', beside), name: 'proxy', isNeighbour: true }] : [];
   const found = checkStacks([{ stack: load('shop.yml', text), name: 'shop' }, ...others]);
   return found.filter(({ code }) => code.startsWith('traefik-'));
 }
 
-const severities = (text: string, beside?: string) => findings(text, beside).map(({ severity }) => severity);
+const severities = (text: string, beside?: string) => problems(text, beside).map(({ severity }) => severity);
 
 function fixed(text: string, beside?: string): string {
-  const { start = 0, end = 0, text: added = '' } = editsOf(findings(text, beside)[0]?.fixes[0])[0] ?? {};
+  const { start = 0, end = 0, text: added = '' } = editsOf(problems(text, beside)[0]?.fixes[0])[0] ?? {};
   return text.slice(0, start) + added + text.slice(end);
 }
 
@@ -43,14 +43,14 @@ describe('check', () => {
 
     expect(severities(text)).toEqual([]);
     expect(severities(text, proxy('v3.3'))).toEqual([]);
-    expect(findings(text, proxy('v3.2')).map(({ message }) => english(message))).toEqual([
+    expect(problems(text, proxy('v3.2')).map(({ message }) => english(message))).toEqual([
       'Traefik 3.2.5 has no setting "observability" here. It came with version 3.3.0.',
     ]);
   });
 
   it('marks the whole of a rule that YAML reads as a number', () => {
     const text = shop('traefik.http.routers.shop.rule: 0x10');
-    expect(findings(text).map(({ range }) => text.slice(range.start, range.end))).toEqual(['0x10']);
+    expect(problems(text).map(({ range }) => text.slice(range.start, range.end))).toEqual(['0x10']);
   });
 
   it('only warns of a name that a newer Traefik may have', () => {

@@ -8,32 +8,32 @@ import { failuresByService, mergeSpecProblems } from './merge-running';
 const message = say('{0}', 'It is wrong.');
 const services = [serviceOf('web'), serviceOf('api')];
 
-const findingOf = (code: string, severity: Problem['severity'] = 'error') =>
+const problemOf = (code: string, severity: Problem['severity'] = 'error') =>
   ({ code, severity, message, subject: { id: '' }, serviceIDs: ['web'], evidence: [] }) as unknown as SwarmProblem;
-const mistakeOf = (code: string, service: string, more: Partial<Problem> = {}): Problem => ({
+const specProblemOf = (code: string, service: string, more: Partial<Problem> = {}): Problem => ({
   code,
   severity: 'warning',
   message,
   services: [service],
   ...more,
 });
-const merge = (findings: SwarmProblem[], mistakes: Problem[], tried: object[] = []) =>
-  mergeSpecProblems(findings, mistakes, tried as Parameters<typeof mergeSpecProblems>[2], services);
+const merge = (problems: SwarmProblem[], specProblems: Problem[], tried: object[] = []) =>
+  mergeSpecProblems(problems, specProblems, tried as Parameters<typeof mergeSpecProblems>[2], services);
 
 it('the merge counts an error as a service’s failure, but not a note', () => {
-  expect([...failuresByService([findingOf('unhealthy')]).keys()]).toEqual(['web']);
-  expect([...failuresByService([findingOf('unhealthy', 'note')]).keys()]).toEqual([]);
+  expect([...failuresByService([problemOf('unhealthy')]).keys()]).toEqual(['web']);
+  expect([...failuresByService([problemOf('unhealthy', 'note')]).keys()]).toEqual([]);
 });
 
-it('a mistake is left out if a finding shows its effect on the same service', () => {
-  const moved = findingOf('data-left-behind');
+it('a problem of a spec is left out if another one shows its effect on the same service', () => {
+  const moved = problemOf('data-left-behind');
 
-  expect(merge([moved], [mistakeOf('local-data', 'web')])).toHaveLength(1);
-  expect(merge([moved], [mistakeOf('local-data', 'api')])).toHaveLength(2);
+  expect(merge([moved], [specProblemOf('local-data', 'web')])).toHaveLength(1);
+  expect(merge([moved], [specProblemOf('local-data', 'api')])).toHaveLength(2);
 });
 
-it('a mistake joins a failure’s evidence only if it may explain it', () => {
-  const merged = (code: string) => merge([findingOf('unhealthy')], [mistakeOf(code, 'web')]);
+it('a problem of a spec joins a failure’s evidence only if it may explain it', () => {
+  const merged = (code: string) => merge([problemOf('unhealthy')], [specProblemOf(code, 'web')]);
 
   expect(merged('own-localhost').map(({ hints }) => hints?.length)).toEqual([1]);
   expect(merged('update-stops-all').map(({ code }) => code)).toEqual(['unhealthy', 'update-stops-all']);
@@ -42,14 +42,14 @@ it('a mistake joins a failure’s evidence only if it may explain it', () => {
 it('an unknown name is left out if the same service’s connection to it fails', () => {
   const broken = { kind: 'name', result: 'fails', code: 'no-shared-network', service: 'web', host: 'db' };
   const countFor = (service: string, host: string) =>
-    merge([], [mistakeOf('unknown-name', service, { host })], [broken]).length;
+    merge([], [specProblemOf('unknown-name', service, { host })], [broken]).length;
 
   expect([countFor('web', 'db'), countFor('api', 'db'), countFor('web', 'cache')]).toEqual([0, 1, 1]);
 });
 
-it('the mistakes of one cause become one finding', () => {
+it('the problems of one cause become one', () => {
   const joined = (more: Partial<Problem>) =>
-    merge([], [mistakeOf('local-data', 'api', more), mistakeOf('local-data', 'web', more)])[0];
+    merge([], [specProblemOf('local-data', 'api', more), specProblemOf('local-data', 'web', more)])[0];
   const warning = joined({ stack: 'shop' });
   const note = joined({ severity: 'note' });
 
@@ -60,7 +60,7 @@ it('the mistakes of one cause become one finding', () => {
 
 it('the editor sends only a stack’s service to its stack file', () => {
   const adviceOf = (more: Partial<Problem>) =>
-    english(merge([], [mistakeOf('local-data', 'web', more)])[0]?.fix.inEditor ?? message);
+    english(merge([], [specProblemOf('local-data', 'web', more)])[0]?.fix.inEditor ?? message);
 
   expect(adviceOf({ stack: 'shop' })).toContain('Open the stack file');
   expect(adviceOf({})).toBe('Change the settings of the service.');

@@ -7,7 +7,7 @@ import { failedBefore, findEarlierFaults } from '../../diagnosis/wait-scope';
 import { say } from '../../formats/message';
 
 /** Says whether the wait may leave out a failing service. `wasFailing` is true if it surely failed before. */
-export type Excuse = (finding: SwarmProblem, wasFailing: boolean) => Promise<boolean>;
+export type Excuse = (problem: SwarmProblem, wasFailing: boolean) => Promise<boolean>;
 
 export class KnownFaults {
   #earlier: ReadonlyMap<string, EarlierState> | undefined;
@@ -17,7 +17,7 @@ export class KnownFaults {
 
   /** The faults of the services that the wait leaves out, as warnings. */
   get problems(): SwarmProblem[] {
-    return [...this.#excused.values()].map((finding) => ({ ...finding, severity: 'warning' }));
+    return [...this.#excused.values()].map((problem) => ({ ...problem, severity: 'warning' }));
   }
 
   readonly isAwaited = ({ ID }: Service): boolean => !this.#excused.has(ID);
@@ -37,11 +37,11 @@ export class KnownFaults {
     return this.#excused.size > before;
   }
 
-  /** Adds to a finding that its service is unchanged, and was failing before. */
-  readonly explain = (finding: SwarmProblem): SwarmProblem => {
-    const { code, severity, subject, evidence } = finding;
+  /** Adds to a problem that its service is unchanged, and was failing before. */
+  readonly explain = (problem: SwarmProblem): SwarmProblem => {
+    const { code, severity, subject, evidence } = problem;
     const earlier = this.#earlier?.get(subject.id);
-    if (!earlier) return finding;
+    if (!earlier) return problem;
 
     const history =
       earlier === 'failing'
@@ -52,6 +52,6 @@ export class KnownFaults {
           );
     const advice =
       severity === 'error' ? [say('To deploy beside this fault, add --accept {0}:{1}.', code, subject.name)] : [];
-    return { ...finding, evidence: [...evidence, history, ...advice] };
+    return { ...problem, evidence: [...evidence, history, ...advice] };
   };
 }

@@ -40,29 +40,29 @@ export async function withTriedRepairs<Found extends SwarmProblem>({
   const result: Found[] = [];
   let count = 0;
 
-  for (const finding of problems) {
-    const { repair } = finding;
+  for (const problem of problems) {
+    const { repair } = problem;
     if (!repair) {
-      result.push(finding);
+      result.push(problem);
       continue;
     }
 
     const verdict = count++ < maxRepairs ? await tryRepair(repair, options).catch(() => 'untried' as const) : 'untried';
     options.signal?.throwIfAborted();
-    result.push(withVerdict(finding, repair, verdict));
+    result.push(withVerdict(problem, repair, verdict));
   }
 
   return result;
 }
 
 function withVerdict<Found extends SwarmProblem>(
-  finding: Found,
+  problem: Found,
   { title, steps }: Fix<TaskStep>,
   verdict: Verdict,
 ): Found {
-  if (verdict === 'helps') return finding;
+  if (verdict === 'helps') return problem;
 
-  const withdrawn = { ...finding, command: undefined, repair: undefined };
+  const withdrawn = { ...problem, command: undefined, repair: undefined };
   if (verdict === 'untried') {
     const caution = say("Swarmscope couldn't try this on a copy of the swarm, so it suggests no command.");
     return { ...withdrawn, fix: joinSentences(title, caution) };
@@ -74,7 +74,7 @@ function withVerdict<Found extends SwarmProblem>(
     [verdict.reason],
   );
   const evidence = verdict.evidence.map((fact) => say('On the copy, after the fix: {0}', [fact]));
-  return { ...withdrawn, evidence: [...finding.evidence, ...evidence], fix: joinSentences(obstacle, title) };
+  return { ...withdrawn, evidence: [...problem.evidence, ...evidence], fix: joinSentences(obstacle, title) };
 }
 
 async function tryRepair({ steps }: Fix<TaskStep>, { cluster, host, signal }: RepairOptions): Promise<Verdict> {

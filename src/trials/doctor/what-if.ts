@@ -182,16 +182,16 @@ async function powerOff(
     if (kept.length === 0) down.push({ service: name, seconds, ...(neverReturns && { neverReturns }) });
 
     const isShort = state.kind === 'sick' || live.filter(isRunning).length < stopped.length + kept.length;
-    const finding = isShort ? state.problems.find(({ severity }) => severity !== 'note') : undefined;
-    const mayLackImage = isReal && (!finding || finding.code === imageMissing.code);
+    const problem = isShort ? state.problems.find(({ severity }) => severity !== 'note') : undefined;
+    const mayLackImage = isReal && (!problem || problem.code === imageMissing.code);
     const image = mayLackImage && localImageOf(stopped[0]!, cluster);
 
     const report = (reason: Message) => noPlace.push({ service: name, reason });
     if (neverReturns) report(say("the service's restart policy allows no new task"));
     else if (image) report(say('the image {0} has no digest, and may exist only on this node', image));
-    else if (isReal && finding?.code === bindPathMissing.code)
+    else if (isReal && problem?.code === bindPathMissing.code)
       report(say('the service can move only if another node has the folders that it mounts (not checked)'));
-    else if (isShort) report(finding?.reason ?? say('the service was still starting when the simulation ended'));
+    else if (isShort) report(problem?.reason ?? say('the service was still starting when the simulation ended'));
   }
   return { down, noPlace };
 }

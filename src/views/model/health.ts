@@ -11,7 +11,7 @@ import type { ClusterState } from './cluster-state';
 import type { Connection } from './connection';
 import { shortfallText } from './resources';
 
-/** The interval for rechecking findings that depend on time, and the longest slice of work, in wall milliseconds. */
+/** The interval for rechecking problems that depend on time, and the longest slice of work, in wall milliseconds. */
 const pace = { again: 3_000, slice: 3 };
 /** A service with more tasks than this is diagnosed from a sample of the slots that have problems. */
 const maxTasks = 2_000;

@@ -60,7 +60,7 @@ export default async function walk(workbench, step) {
     );
   try {
     await step(
-      "the doctor shows a real swarm's findings, and disables the probe on a read-only connection",
+      "the doctor shows a real swarm's problems, and disables the probe on a read-only connection",
       async () => {
         run(sickness);
         await connect(workbench, socket, 'Read only');
@@ -83,7 +83,7 @@ export default async function walk(workbench, step) {
       },
     );
 
-    await step("Ask DNS on a broken connection's finding opens the DNS panel with that query", async () => {
+    await step("Ask DNS on a broken connection's problem opens the DNS panel with that query", async () => {
       await shows('shop and cache share no network');
       await press('Ask DNS');
       const panel = await workbench.webview('#name');

@@ -13,10 +13,10 @@ export function loadTexts(...texts: string[]) {
 
 export const checkTexts = (...texts: string[]) => checkStacks([{ stack: loadTexts(...texts), name: 'shop' }]);
 
-/** Applies the first fix of the first finding that has this code. */
+/** Applies the first fix of the first problem that has this code. */
 export function applyFirstFix(code: string, ...before: string[]) {
-  const finding = checkTexts(...before).find((one) => one.code === code);
-  const fix = finding?.fixes[0];
+  const problem = checkTexts(...before).find((one) => one.code === code);
+  const fix = problem?.fixes[0];
   const step = fix && findFileStep(fix);
   if (!step) throw new Error(`no fix for ${code}`);
 
