@@ -26,6 +26,7 @@ async function judge(name: string, files: Files) {
 
 describe('a file beside a stack', () => {
   const composeUp = script('cd a && docker compose up -d');
+  const anyInFolder = script('GO "a/$1.yml" "$1"');
 
   it.each<[string, string, string, Files?]>([
     ['that only joins a network', 'read', joining()],
@@ -74,13 +75,24 @@ describe('a file beside a stack', () => {
       script('sed -i x a/compose.yml; GO a/compose.yml a'),
     ],
     ['with a condition', 'template', `{% if a %}\n${file(placed)}{% endif %}`],
-    ['that fits a path with a variable', 'read', file(), script('GO "a/$1.yml" "$1"')],
+    ['that fits a path with a variable', 'read', file(), anyInFolder],
     ['that fits such a path on a server', 'read', file(), script('GO "/srv/a/$1.yml" "$1"')],
     ['that doesn’t fit that path', 'compose', file(), script('GO "b/$1.yml" "$1"')],
-    ['that fits it but is built', 'suspected', file('build: .'), script('GO "a/$1.yml" "$1"')],
+    ['that fits it but is built', 'suspected', file('build: .'), anyInFolder],
+    ['that fits it and has a container name', 'guessed', file('container_name: a'), anyInFolder],
+    ['that fits it, with a key of Compose', 'suspected', file('cpus: 1'), anyInFolder],
+    ['that fits it, with a key of Compose and deploy', 'read', file('cpus: 1, deploy: {}'), anyInFolder],
+    ['that fits no path, with a key of Compose and deploy', 'suspected', file('cpus: 1, deploy: {}')],
     ['that a wholly unknown path may mean', 'compose', file(), script('GO "$1" a')],
   ])('%s is %s', async (_, expected, text, others) => {
     expect(await judge('a/compose.yml', { 'a/compose.yml': text, ...others })).toBe(expected);
+  });
+
+  it.each([
+    ['a/prod.yml', 'guessed'],
+    ['a/dev.yml', 'suspected'],
+  ])('that is built and fits a path is kept only for production, so %s is %s', async (name, expected) => {
+    expect(await judge(name, { [name]: file('build: .'), ...anyInFolder })).toBe(expected);
   });
 
   it('is judged without an image if it is named as a stack', async () => {
@@ -101,6 +113,7 @@ describe('a file beside a stack', () => {
     const near = (settings: string) => ({ 'box/a/compose.yml': joining(), 'box/compose.yml': file(settings, 'db') });
 
     expect(await judge('box/a/compose.yml', near('container_name: db'))).toBe('suspected');
+    expect(await judge('box/a/compose.yml', near(''))).toBe('read');
     expect(await judge('box/a/compose.yml', near(placed))).toBe('read');
   });
 });

@@ -3,10 +3,13 @@ import { readCluster } from '../checks';
 import { loadStack } from '../compose/load';
 import { hasOneNode } from './one-node';
 
-function judge(service: string, volume = '', nodes?: string) {
+function load(service: string, volume = '') {
   const text = `services: {db: {image: x, ${service}}}\nvolumes: {rows: {${volume}}}`;
-  const loaded = loadStack({ files: [{ name: 's.yml', text }], folder: '/', env: {} });
-  return hasOneNode([loaded.config], nodes ? readCluster(`nodes: [${nodes}]`) : undefined);
+  return loadStack({ files: [{ name: 's.yml', text }], folder: '/', env: {} }).config;
+}
+
+function judge(service: string, volume = '', nodes?: string) {
+  return hasOneNode([load(service, volume)], nodes ? readCluster(`nodes: [${nodes}]`) : undefined);
 }
 
 const placed = (text: string) => `deploy: {placement: {${text}}}`;
@@ -28,4 +31,12 @@ it('takes a project for one node unless its placement or storage suggests more',
 it('believes a known swarm more than the files', () => {
   expect(judge(placed('max_replicas_per_node: 1'), '', '{name: a, role: manager}')).toBe(true);
   expect(judge('', '', '{name: a, role: manager}, {name: b}')).toBe(false);
+});
+
+it('believes the project more than the files, and a known swarm more than the project', () => {
+  const spread = load(placed('max_replicas_per_node: 1'));
+
+  expect(hasOneNode([spread], undefined, true)).toBe(true);
+  expect(hasOneNode([load('')], undefined, false)).toBe(false);
+  expect(hasOneNode([spread], readCluster('nodes: [{name: a, role: manager}]'), false)).toBe(true);
 });

@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { folderOf } from '../compose/paths';
 import { relativePath } from './disk';
 import { projectOfFolder } from './project';
 import { memoryDisk } from './testing/memory-disk';
@@ -15,8 +16,8 @@ const stack = (service: string, more: object = {}, rest: object = {}) =>
 const published = (service: string, port: number | string, rest = {}) =>
   stack(service, { ports: [`${port}:80`] }, rest);
 const proxy = stack('traefik', { image: 'traefik:v3.6', ports: ['80:80'] });
-const deploy = (...names: string[]) =>
-  names.map((name) => `docker stack deploy -c ${name}/stack.yml ${name}\n`).join('');
+const deployFile = (file: string, name: string) => `docker stack deploy -c ${file} ${name}\n`;
+const deploy = (...names: string[]) => names.map((name) => deployFile(`${name}/stack.yml`, name)).join('');
 const loop = 'for file in live/*.yml; do docker stack deploy -c "$file" "$(basename "$file" .yml)"; done\n';
 
 const open = (files: Files) => projectOfFolder('/repo', memoryDisk(files));
@@ -118,8 +119,126 @@ describe('the swarms of a project', () => {
       { 'x/a.yml': published('a', 90), 'x/c.yml': stack('c'), 'y/b.yml': published('b', 90), 'y/d.yml': stack('d') },
       ['a x/a.yml', 'b y/b.yml unknown', 'c x/c.yml', 'd y/d.yml'],
     ],
+    [
+      'a network binds them also if its user has the better claim',
+      {
+        ...pair,
+        'a/stack.yml': published('a', 90, { networks: { default: { name: 'b_default', external: true } } }),
+        'a.sh': deploy('a'),
+      },
+      together,
+    ],
+    [
+      'two scripts bind a proxy and another stack',
+      { 'a/stack.yml': published('a', 80), 'b-v2/stack.yml': proxy, 'a.sh': deploy('a'), 'b.sh': deploy('b-v2') },
+      ['a a/stack.yml', 'b-v2 b-v2/stack.yml'],
+    ],
+    [
+      'a word for a stage names no swarm if only a port clashes',
+      { 'a/stack.yml': published('a', 90), 'b/stack.staging.yml': published('b', 90) },
+      ['a a/stack.yml', 'b b/stack.staging.yml unknown'],
+    ],
+    [
+      'two proxies with their own ports move no folder',
+      {
+        'x/a.yml': proxy,
+        'x/c.yml': stack('c'),
+        'y/b.yml': proxy.replace('80:80', '81:80'),
+        'y/d.yml': stack('d'),
+      },
+      ['a x/a.yml', 'b y/b.yml', 'c x/c.yml', 'd y/d.yml'],
+    ],
+    [
+      'a proxy with the port of another kind of stack moves no folder',
+      {
+        'x/a.yml': published('a', 80),
+        'x/c.yml': stack('c'),
+        'y/b.yml': proxy,
+        'y/d.yml': stack('d'),
+        'a.sh': deployFile('x/a.yml', 'a'),
+      },
+      ['a x/a.yml', 'b y/b.yml unknown', 'c x/c.yml', 'd y/d.yml'],
+    ],
   ])('%s', async (_, files, expected) => {
     expect(describeStacks(await open(files))).toEqual(expected);
+  });
+
+  it('two versions for staging are apart also under their own names', async () => {
+    const { stacks } = await open({
+      'shop.yml': published('web', 90),
+      'shop.staging.yml': published('web', 90),
+      'staging/shop.yml': published('web', 90),
+      'a.sh': deployFile('shop.yml', 'shop'),
+      'b.sh': deployFile('shop.staging.yml', 'one'),
+      'c.sh': deployFile('staging/shop.yml', 'two'),
+    });
+
+    expect(stacks.map(({ swarm }) => swarm ?? 'main').sort()).toEqual(['main', 'staging', 'unknown']);
+  });
+
+  it('two versions that end with one override leave the other stacks in the main swarm', async () => {
+    const { stacks } = await open({
+      'a.yml': stack('web'),
+      'b.yml': stack('web'),
+      'common.yml': 'services: {web: {deploy: {replicas: 2}}}',
+      'db.yml': stack('db'),
+      'a.sh': deployFile('a.yml -c common.yml', 'shop'),
+      'b.sh': deployFile('b.yml -c common.yml', 'shop'),
+    });
+
+    expect(stacks.map(({ name, swarm }) => [name, swarm])).toEqual([
+      ['shop', undefined],
+      ['db', undefined],
+      ['shop', 'unknown'],
+    ]);
+  });
+
+  it('a command for only one of two stacks with one port doesn’t bind them in another swarm either', async () => {
+    const { stacks } = await open({
+      'prod/shop.yml': published('web', 90),
+      'staging/shop.yml': published('web', 90),
+      'staging/blog.yml': published('blog', 91),
+      'staging/wiki.yml': published('wiki', 90),
+      'a.sh': deployFile('prod/shop.yml', 'shop'),
+      'b.sh': deployFile('staging/shop.yml', 'shop'),
+    });
+    const rivals = stacks.filter(({ files }) =>
+      ['/repo/staging/shop.yml', '/repo/staging/wiki.yml'].includes(files[0]),
+    );
+
+    expect(rivals.map(({ swarm }) => swarm).sort()).toEqual(['staging', 'unknown']);
+  });
+});
+
+describe('the folders of servers', () => {
+  const folder = (name: string, ...services: string[]) =>
+    Object.fromEntries(services.map((service) => [`${name}/${service}.yml`, stack(service)]));
+  const servers = {
+    'east/gate.yml': proxy,
+    ...folder('east', 'mail', 'news'),
+    'west/door.yml': proxy,
+    ...folder('west', 'blog', 'shop', 'wiki'),
+  };
+
+  async function listMovedFolders(files: Files) {
+    const moved = (await open(files)).stacks.filter(({ swarm }) => swarm !== undefined);
+    return [...new Set(moved.map(({ files }) => relativePath('/repo', folderOf(files[0]))))];
+  }
+
+  it.each([
+    ['east', 'west'],
+    ['west', 'east'],
+  ])('the larger folder %s keeps the main swarm, and %s moves', async (larger, smaller) => {
+    const files = { ...folder(larger, 'db', 'blog', 'wiki'), ...folder(smaller, 'db', 'mail') };
+    expect(await listMovedFolders(files)).toEqual([smaller]);
+  });
+
+  it.each(['cloud', 'south'])('the folder %s stays if its only namesake has left the main swarm', async (name) => {
+    expect(await listMovedFolders({ ...servers, ...folder(name, 'mail', 'chat') })).toEqual(['east']);
+  });
+
+  it('a third folder moves too if its namesake is in the main swarm', async () => {
+    expect(await listMovedFolders({ ...servers, ...folder('south', 'blog', 'chat') })).toEqual(['east', 'south']);
   });
 });
 
@@ -143,10 +262,36 @@ describe('unsure files', () => {
     ],
     ['whose twin a command deploys', { 'a.yml': stack('web'), 'a-eu.yml': stack('web'), 'a.sh': deployA }, ['a']],
     ['for staging beside such a twin', { 'a.yml': stack('web'), 'a-staging.yml': stack('web'), 'a.sh': deployA }, []],
+    [
+      'for development, and deployed like its twin',
+      { 'a.yml': stack('web'), 'a.dev.yml': stack('web'), 'a.sh': deployA, 'b.sh': deployFile('a.dev.yml', 'a') },
+      [],
+    ],
+    [
+      'that a script deploys under a second name',
+      { 'a.yml': stack('web'), 'a.sh': `${deployA}\n${deployFile('a.yml', 'b')}` },
+      ['b'],
+    ],
+    [
+      'for staging that, unlike its twin, doesn’t show a swarm',
+      { 'a.yml': stack('web'), 'a-staging.yml': stack('web', { deploy: { resources: {} } }) },
+      ['a'],
+    ],
+    ['whose twin alone is named as a stack', { 'a/stack.yml': stack('web'), 'a/compose.yml': stack('web') }, ['a']],
+    ['whose twin alone is named for a swarm', { 'a/swarm.yml': stack('web'), 'a/compose.yml': stack('web') }, ['a']],
+    ['that is named for a swarm like its twin', { 'a/stack.yml': stack('web'), 'a/swarm.yml': stack('web') }, []],
     ['in the project file', { ...stacksIn('a', 'b'), 'swarmscope.yml': 'unsure: [b/stack.yml]' }, ['b']],
   ])('a file %s', async (_, files, expected) => {
     const { stacks } = await open(files);
     expect(stacks.flatMap(({ name, evidence }) => (evidence.level === 'guessed' ? name : []))).toEqual(expected);
+  });
+
+  it.each([
+    ['a/stack.yml', ['a a/stack.yml unsure', 'b b/stack.yml']],
+    ['{name: c, files: a/stack.yml}', ['a a/stack.yml', 'b b/stack.yml unknown', 'c a/stack.yml unsure']],
+  ])('the entry %s frees the file’s port only if it has no name of its own', async (entry, expected) => {
+    const files = { 'a/stack.yml': published('a', 90), 'b/stack.yml': published('b', 90) };
+    expect(describeStacks(await open({ ...files, 'swarmscope.yml': `unsure: [${entry}]` }))).toEqual(expected);
   });
 });
 
@@ -293,5 +438,10 @@ describe('the name that a stack’s files state', () => {
     ['the folder of Git', { 'w/stack.yml': mounting('../.git/a'), '.git/a': conf }, 'w'],
   ])('in %s', async (_, files, name) => {
     expect((await open(files)).stacks.map((one) => one.name)).toEqual([name]);
+  });
+
+  it('doesn’t count if another stack has that name', async () => {
+    const files = { 'w/stack.yml': mounting('./conf'), 'w/conf/a.conf': conf, 'shop/stack.yml': stack('db') };
+    expect(describeStacks(await open(files))).toEqual(['shop shop/stack.yml', 'w w/stack.yml']);
   });
 });
