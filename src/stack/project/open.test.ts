@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { OpenedStack, OpenRequest } from './open';
 import { isUnsure, openProject } from './open';
 import { memoryDisk } from './testing/memory-disk';
@@ -55,6 +55,42 @@ it('complete files with one name are apart, and other stacks are together', asyn
 
   expect(stacks.map(({ swarm }) => swarm)).toEqual([undefined, 'staging', undefined]);
 });
+
+it('named versions share a swarm if the project file lists both for it', async () => {
+  const versions = { 'prod/stack.yml': stack('web'), 'staging/stack.yml': stack('web') };
+  const files = Object.keys(versions).map((name) => `/repo/${name}`);
+  const disk = memoryDisk({ ...versions, 'swarmscope.yml': 'stacks: {a: prod/stack.yml, b: staging/stack.yml}' });
+  const { stacks } = await openProject({ files, mergesFiles: true }, disk);
+
+  expect(stacks.map(({ swarm }) => swarm)).toEqual([undefined, undefined]);
+});
+
+it('a name chooses among the stacks of one file, and the other stays a neighbour', async () => {
+  const files = { 'a.yml': stack('web'), 'swarmscope.yml': 'stacks: {blue: a.yml, green: a.yml}' };
+  const request = { files: ['/repo/a.yml'] };
+
+  expect(await open({ ...request, name: 'green' }, files)).toEqual([['green a.yml'], ['blue a.yml']]);
+  expect(await open(request, files)).toEqual([['blue a.yml', 'green a.yml'], []]);
+});
+
+it('the only sure stack of a folder takes a new name, whatever is unsure beside it', async () => {
+  const files = { 'a.yml': stack('web'), 'b.yml': stack('db') };
+  const request = { folders: ['/repo'], name: 'shop' };
+
+  expect(await open(request, { ...files, 'swarmscope.yml': 'unsure: [a.yml]' })).toEqual([['shop b.yml'], ['a a.yml']]);
+  expect((await open(request, files))[0]).toEqual([]);
+});
+
+it.each(['nodes: 1', 'stacks: {edge: edge/stack.yml}'])(
+  'a file below the project file %j costs one search',
+  async (text) => {
+    const disk = memoryDisk({ ...repository, 'swarmscope.yml': text });
+    const list = vi.spyOn(disk, 'list');
+    await openProject({ files: ['/repo/edge/stack.yml'] }, disk);
+
+    expect(list.mock.calls.filter(([folder]) => folder === '/repo/shop')).toHaveLength(1);
+  },
+);
 
 it('a wrong project file stops only its own paths if the caller takes the errors', async () => {
   const files = { ...repository, 'shop/swarmscope.yml': 'stakcs: {}' };

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import schema from '../../../media/schemas/project.json';
 import { loadStack } from '../compose/load';
 import { foldersUpFrom, relativePath } from './disk';
-import { projectOfFile, projectOfFolder } from './project';
+import { projectOfFile, projectOfFolder, stacksWithFiles } from './project';
 import { projectKeys, stackKeys } from './project-file';
 import { searchLimits } from './search';
 import { memoryDisk } from './testing/memory-disk';
@@ -51,6 +51,14 @@ describe('the search for stacks', () => {
         'd.yml': `${compose}networks: {default: {name: edge, driver: bridge}}\n`,
       },
       ['a=a-stack.yml', 'b=b.yml', 'compose c.yml', 'compose d.yml'],
+    ],
+    [
+      'takes that file also for a stack that has a bridge network of its own',
+      {
+        'a-stack.yml': `${compose}networks: {default: {external: true, name: edge}, local: {driver: bridge}}\n`,
+        'b.yml': `${compose}networks: {default: {name: edge}}\n`,
+      },
+      ['a=a-stack.yml', 'b=b.yml'],
     ],
     [
       'leaves other YAML out',
@@ -187,7 +195,7 @@ describe('the project file', () => {
     ['stacks: {b: {}}', 'needs "files"'],
     ['stacks: [a.yml]', 'must be a mapping'],
     ['stacks: {a: a.yml, b: {name: a, files: a.yml}}', 'another stack of this swarm is called "a" too'],
-    ['unsure: [{variables: a.yml}]', 'needs "files"'],
+    ['unsure: [{variables: a.yml}]', 'an unsure stack needs "files"'],
     ['unsure: [../a.yml]', 'outside the repository'],
     ['nodes: 0', 'must be a number of nodes'],
     ['version: 3', 'needs a newer Swarmscope'],
@@ -200,6 +208,25 @@ describe('the project file', () => {
     const project = await open(text, { '.gitignore': 'secret.env', 'all.env': '', 'own.env': '' });
     expect(project?.stacks[0]?.variables.map(short)).toEqual(['all.env', 'own.env']);
     expect(project?.leftOut.map(({ path }) => short(path))).toEqual(['secret.env']);
+  });
+
+  it.each([
+    ['version: 2', true],
+    ['stacks: {a: a.yml}', undefined],
+  ])('keeps the search’s guess of one node only if it lists no stacks: %s', async (text, isOneNode) => {
+    expect((await open(text))?.isOneNode).toBe(isOneNode);
+  });
+
+  it.each([
+    ['repo', ['a']],
+    ['.*', ['a']],
+    ['ops', ['a']],
+    ['live', []],
+  ])('applies the exclusion of %j only below its own folder', async (pattern, names) => {
+    const text = `version: 2\nstacks: {a: live/a.yml}\nexclude: ["${pattern}"]`;
+    const disk = memoryDisk({ 'ops/swarmscope.yml': text, 'ops/live/a.yml': stack() });
+
+    expect((await projectOfFolder('/repo/ops', disk)).stacks.map(({ name }) => name)).toEqual(names);
   });
 
   it('does not count for a repository inside its folder', async () => {
@@ -217,6 +244,20 @@ describe('the project file', () => {
   it('has a schema with exactly its keys', () => {
     expect(Object.keys(schema.properties)).toEqual(projectKeys);
     expect(Object.keys(schema.definitions.stack.properties)).toEqual(stackKeys);
+  });
+});
+
+describe('a file of several stacks', () => {
+  it.each([
+    ['the sure one', 'stacks: {a: [a.yml, b.yml]}\nunsure: [{name: b, files: a.yml}]', ['a']],
+    ['the one in the main swarm', 'stacks: {a: {files: a.yml, swarm: qa}, b: [a.yml, b.yml]}', ['b']],
+    ['the one without other files', 'stacks: {a: [a.yml, b.yml], b: a.yml}', ['b']],
+    ['all if none is likelier', 'stacks: {a: {files: a.yml, swarm: qa}, b: {files: a.yml, swarm: lab}}', ['a', 'b']],
+  ])('stands for %s', async (_, text, names) => {
+    const disk = memoryDisk({ 'swarmscope.yml': text, 'a.yml': stack(), 'b.yml': override });
+    const project = await projectOfFolder('/repo', disk);
+
+    expect(stacksWithFiles(project, ['/repo/a.yml']).map(({ name }) => name)).toEqual(names);
   });
 });
 
