@@ -1,8 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import type { Problem } from '../../problems/problem';
 import { reportOfChange } from '../report/of-change';
+import { effect } from '../report/testing/plans';
 import { reportText } from '../report/text';
+import { writeAcceptingComment } from './comments';
 import { planOf } from './present';
 import { checkChange, gateAt, judgementsIn, planAlone, planChange, stopping, swarmWith } from './testing/asking';
+import { dataLoss, failedLookup, fileProblem, ofDb, side } from './testing/problems';
 
 const gate = gateAt('harm');
 
@@ -89,4 +93,41 @@ it('the report offers the comment, and then says that it has accepted the harm',
 
   expect(await textOf('')).toContain(`\n  ${leavesRows}\n`);
   expect(await textOf(leavesRows)).toMatch(/stays behind, which you accept\n.*The comment at 0\.yml:5 accepts it/s);
+});
+
+describe('the advised comment', () => {
+  const rows = dataLoss({ volume: 'shop_rows', storage: 'node' });
+  const sharing = fileProblem('shared-data', { severity: 'warning' });
+  const update: Problem = { ...effect('shared-data'), ...ofDb, severity: 'warning' };
+  const sharesData = '# swarmscope-accept shared-data:db';
+
+  const advise = (problem: Problem, kind: 'base' | 'swarm') =>
+    writeAcceptingComment({ problem, level: 'harm' }, { earlier: side(kind, [problem]) });
+
+  it.each<[string, Problem, string]>([
+    ['the loss of a named volume', rows, leavesRows],
+    ['a broken connection', failedLookup(), '# swarmscope-accept broken-connection:db cache'],
+    ['a warning in the files', sharing, sharesData],
+  ])('accepts %s against a commit and against a swarm', (_, problem, comment) => {
+    expect([advise(problem, 'base'), advise(problem, 'swarm')]).toEqual([comment, comment]);
+  });
+
+  it.each<[string, Problem, string]>([
+    ['the loss of an anonymous volume', dataLoss({ ...rows, storage: 'anonymous' }), leavesRows],
+    ['a possible loss', dataLoss({ ...rows, isCertain: false }), leavesRows],
+    ['an update with two writers', update, sharesData],
+  ])('accepts %s only against a commit, because each update may repeat it', (_, problem, comment) => {
+    expect([advise(problem, 'base'), advise(problem, 'swarm')]).toEqual([comment, undefined]);
+  });
+
+  it.each<[string, Problem]>([
+    ['an error', { ...sharing, severity: 'error' }],
+    ['a problem without a stack', { ...rows, stack: undefined }],
+  ])('is left out for %s', (_, problem) => {
+    expect(advise(problem, 'base')).toBeUndefined();
+  });
+
+  it.each(['doubt', undefined] as const)('is left out for the level %s', (level) => {
+    expect(writeAcceptingComment({ problem: rows, level }, {})).toBeUndefined();
+  });
 });

@@ -5,31 +5,15 @@ import { worstLevelFirst } from '../../problems/judgement';
 import type { Problem } from '../../problems/problem';
 import { refusalProblem } from '../../rules/syntax/refused';
 import { findHiddenFailures } from '../analysis/from-files';
-import { emptyFacts } from '../plan/plan';
-import { failure, flaw, leftData, rollout, service } from '../report/testing/plans';
+import { countSilenced } from '../plan/verdict';
+import { rollout, service } from '../report/testing/plans';
 import { acceptanceOf, idleAcceptances } from './acceptance';
-import type { EarlierSide, Facts } from './facts';
+import type { Facts } from './facts';
 import { judge } from './judge';
 import { presentPlan } from './present';
 import { gateAt } from './testing/asking';
+import { crash, dataLoss, failedLookup, fileProblem, message, missingNetwork, plan, side } from './testing/problems';
 
-const message = say('{0}', 'It is wrong.');
-const plan = { ...emptyFacts('shop'), services: [service('shop_db', 'replace')] };
-const ofDb = { stack: 'shop', services: ['shop_db'] };
-const fileProblem = (code: string, more: Partial<Problem> = {}) => flaw(code, { ...ofDb, message, ...more });
-const crash = (more: Partial<Problem> = {}): Problem => ({
-  ...failure('shop_db'),
-  stack: 'shop',
-  symptom: 'exit',
-  ...more,
-});
-const side = (kind: EarlierSide['kind'], added: Problem[], more: Partial<EarlierSide> = {}): EarlierSide => ({
-  kind,
-  added,
-  kept: [],
-  gone: [],
-  ...more,
-});
 const outcomes = (problems: Problem[], facts: Facts) => judge(problems, facts).map(({ outcome }) => outcome);
 
 it.each<[Problem['severity'], string, Gate['failOn'][]]>([
@@ -62,15 +46,78 @@ it('gives a reason exactly if a problem doesn’t stop, and leaves the problem a
   expect(judged.every(({ problem }, index) => problem === problems[index])).toBe(true);
 });
 
-it('sorts the worst level first', () => {
-  const judged = judge([fileProblem('job', { severity: 'warning' }), fileProblem('bad-image'), crash()], { plan });
-  expect(worstLevelFirst(judged).map(({ level }) => level)).toEqual(['failure', 'harm', undefined]);
+it('sorts the worst level first, and keeps the order within a level', () => {
+  const problems = [
+    fileProblem('job', { severity: 'warning' }),
+    fileProblem('no-image'),
+    dataLoss({ isUncertain: true }),
+    crash(),
+    fileProblem('bad-image'),
+  ];
+
+  expect(worstLevelFirst(judge(problems, { plan })).map(({ level, problem }) => [level, problem.code])).toEqual([
+    ['failure', 'crash-loop'],
+    ['harm', 'no-image'],
+    ['harm', 'bad-image'],
+    ['doubt', 'data-left-behind'],
+    [undefined, 'job'],
+  ]);
+});
+
+describe('a problem that is too mild for the gate', () => {
+  const harm = missingNetwork();
+  const advice = fileProblem('job', { severity: 'warning' });
+
+  it('counts as accepted by --accept only if it has a level', () => {
+    const gate = gateAt('failure', 'no-shared-network', 'job');
+    expect(outcomes([harm, advice], { gate })).toEqual(['accepted', 'passes']);
+  });
+
+  it('counts as accepted by a comment only if it has a level', () => {
+    const comments = [{ place: harm.places[0], words: ['no-shared-network:db,job:db', 'cache'] }];
+    expect(outcomes([harm, advice], { comments })).toEqual(['accepted', 'passes']);
+  });
+
+  it('names the exception that has lowered it, and then the gate that would stop it', () => {
+    const [judged] = judge([fileProblem('bad-image')], { isUnsure: true });
+    expect(english(judged!.reason!)).toBe(
+      'Swarmscope isn’t sure that you deploy this file. --fail-on doubt would stop it, but the gate is at failure.',
+    );
+  });
+});
+
+describe('an effect', () => {
+  const lookup = failedLookup();
+  const judgeCause = (cause: Problem, facts: Facts = {}) => judge([lookup, cause], facts)[1];
+
+  it('stands for its cause in the files only if it is at least as severe', () => {
+    expect(judgeCause(missingNetwork())).toMatchObject({ excuse: 'covered', outcome: 'passes', isListed: false });
+    expect(judgeCause(missingNetwork({ severity: 'error' }))).toMatchObject({ outcome: 'stops', isListed: true });
+  });
+
+  it('and its cause count as one if both are silenced', () => {
+    const cause = missingNetwork();
+    const judgements = judge([lookup, cause], { silenced: new Set([lookup, cause]) });
+
+    expect(judgements.map(({ outcome }) => outcome)).toEqual(['silenced', 'silenced']);
+    expect(countSilenced([{ ...plan, judgements }])).toBe(1);
+  });
+
+  it('that the base has too doesn’t hide a new note', () => {
+    const note = missingNetwork({ severity: 'note' });
+    expect(judgeCause(note, { earlier: side('base', [note]) })?.isListed).toBe(true);
+    expect(judgeCause(note, { earlier: side('base', [lookup, note]) })?.isListed).toBe(false);
+  });
+
+  it('doesn’t stand for a cause that the base has too', () => {
+    expect(judgeCause(missingNetwork(), { earlier: side('base', [lookup]) })?.excuse).toBe('in-base');
+  });
 });
 
 describe('an exception', () => {
   const error = fileProblem('bad-image');
   const text = fileProblem('ignored-key', { severity: 'error' });
-  const mayMove = leftData({ ...ofDb, services: ['shop_db'], isCertain: false });
+  const mayMove = dataLoss({ isCertain: false });
   const stuck = crash({ code: 'update-stuck' });
   const deadlock = fileProblem('update-deadlock', { severity: 'warning' });
   const refusal = refusalProblem('No.');
@@ -163,7 +210,7 @@ describe('a problem in the files', () => {
   });
 
   it('gives its line to the data that stays behind, but not its code', () => {
-    const problems = [leftData({ ...ofDb, services: ['shop_db'] }), fileProblem('local-data', { severity: 'warning' })];
+    const problems = [dataLoss(), fileProblem('local-data', { severity: 'warning' })];
     const judged = judge(problems, facts('local-data'));
 
     expect(presentPlan(plan, judged).judgements).toMatchObject([
