@@ -144,6 +144,13 @@ describe('a problem in the files', () => {
     expect(clauseOf('error')).toBe('the change brings in an error of check');
   });
 
+  it('about an unknown name stays a note if it is one', () => {
+    const note = fileProblem('unknown-name', { severity: 'note' });
+    const shown = presentFirst([note], {}, { earlier: side('base', [note]) });
+
+    expect(shown).toMatchObject({ severity: 'note', message: note.message });
+  });
+
   it('that stops tasks is a warning for later if the deployment works', () => {
     const shown = presentFirst([check]);
 
