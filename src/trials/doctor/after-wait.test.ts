@@ -17,6 +17,7 @@ const Labels = { 'com.docker.stack.namespace': 'shop' };
 const cache = { container: { Image: 'redis:7' } };
 const forever = (line: string) => `while :; do echo '${line}'; sleep 5; done`;
 const worker = (script: string): ServiceOptions => ({ script, container: { Env: ['REDIS_URL=redis://cache:6379'] } });
+const published = { EndpointSpec: { Ports: [{ TargetPort: 80, PublishedPort: 80 }] } };
 const refused = 'connect ECONNREFUSED cache:6379';
 
 interface Limits {
@@ -170,7 +171,7 @@ describe('a wait that asks a site', () => {
   });
 
   it('offers the rollback of the service behind it, which has just changed', async () => {
-    const app = { Labels, EndpointSpec: { Ports: [{ TargetPort: 80, PublishedPort: 80 }] } };
+    const app = { Labels, ...published };
     const prepare = async (swarm: TestSwarm) => {
       await swarm.pass(300);
       await swarm.update('app', { ...app, container: { Image: 'nginx:1.27' } });
@@ -206,6 +207,16 @@ describe('a wait that meets an error in a log', () => {
       },
     );
 
+  it.each([
+    ['only notes it while the site answers', 200, /^The stack shop is well.*Notes.*api\.example\.com/s],
+    ['counts it as harm if only a login page answers', 401, /doesn't work as it should.*\[new-error\]/s],
+  ])('about a host outside the swarm %s', async (_, status, text) => {
+    const app = { ...published, script: forever('ERROR getaddrinfo ENOTFOUND api.example.com') };
+    const prepare = (swarm: TestSwarm) => swarm.pass(90);
+
+    expect((await wait({ app }, { site: () => status, prepare })).text).toMatch(text);
+  });
+
   it('counts it as harm if it began with the deployment', async () => {
     expect((await updated('sleep 1d', noColumn)).text).toMatch(
       /doesn't work as it should.*no column total \[new-error\]/s,
@@ -230,11 +241,21 @@ describe('a wait that meets an error in a log', () => {
   });
 });
 
-it.each([
-  ['at once if its site is down', { 'traefik.http.routers.app.rule': 'Host(`shop.test`)' }, true],
+it.each<[string, ServiceOptions, boolean]>([
+  [
+    'at once if its site is down',
+    { Labels: { ...Labels, 'traefik.http.routers.app.rule': 'Host(`shop.test`)' } },
+    true,
+  ],
+  ['at once if its published port is down', published, true],
   ['after the grace period if it has no visitors', {}, false],
-])('a paused update ends the wait %s', async (_, labels, isQuick) => {
-  const app = { network: 'net', Labels: { ...Labels, ...labels } };
+  [
+    'after the grace period if another replica serves its visitors',
+    { ...published, replicas: 2, UpdateConfig: { Parallelism: 1, Delay: 3e9 } },
+    false,
+  ],
+])('a paused update ends the wait %s', async (_, options, isQuick) => {
+  const app = { network: 'net', Labels, ...options };
   const prepare = async (swarm: TestSwarm) => {
     await swarm.pass(60);
     await swarm.update('app', { ...app, script: 'exit 1' });

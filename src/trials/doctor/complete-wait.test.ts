@@ -1,0 +1,85 @@
+import { describe, expect, it } from 'vitest';
+import { english } from '../../formats/message';
+import { verbatim } from '../../observation/swarm-problem';
+import type { Look } from './after-wait';
+import { completeWait } from './after-wait';
+import type { ExaminedProblem, WaitEnd } from './report';
+import { examination, problemAbout, repeat, siteWith, waitFor } from './testing/problems';
+
+const complete = (outcome: WaitEnd['outcome'], look: Partial<Look>, own: ExaminedProblem[] = []) =>
+  completeWait(examination({ wait: waitFor(outcome), problems: own }), [], examination(look));
+
+const listProblems = ({ problems }: Look) =>
+  problems.map(({ severity, code, subject }) => `${severity} ${code} ${subject.name}`);
+
+const broken = problemAbout('app', 'broken-connection');
+const crash = problemAbout('app', 'crash-loop');
+
+describe('a wait that has failed', () => {
+  it.each([
+    ['the same problem', 'no-suitable-node', 'no-suitable-node'],
+    ['another failure of the same tasks', 'update-paused', 'crash-loop'],
+  ])('keeps its own words, and takes only the hints and sites of %s', (_, ownCode, code) => {
+    const own = problemAbout('app', ownCode);
+    const hints = [verbatim('A connection fails.')];
+    const sites = [{ name: 'shop.test', isDown: true }];
+    const fault = problemAbout('app', code, { hints, sites });
+
+    expect(complete('failed', { problems: [fault] }, [own]).problems).toEqual([{ ...own, evidence: hints, sites }]);
+  });
+
+  it.each([
+    ['a crash beside a problem that is not about tasks', problemAbout('app', 'rolled-back'), crash],
+    ['a broken connection beside a crash', crash, broken],
+    ['the crash of another service', crash, problemAbout('db', 'crash-loop')],
+  ])('adds a warning for %s', (_, own, fault) => {
+    expect(complete('failed', { problems: [fault] }, [own]).problems).toEqual([
+      { ...own, sites: [] },
+      { ...fault, severity: 'warning' },
+    ]);
+  });
+
+  it("doesn't count as incomplete if the connections couldn't be examined, unlike a steady one", () => {
+    expect(complete('failed', { lacksConnections: true }).lacksConnections).toBe(false);
+    expect(complete('steady', { lacksConnections: true }).lacksConnections).toBe(true);
+  });
+});
+
+describe('a wait whose tasks are steady', () => {
+  it.each([
+    ['fails for a site that is down', 'error', [{ name: 'shop.test', isDown: true }]],
+    ['only warns of a site that loses some requests', 'warning', [{ name: 'shop.test', isDown: false }]],
+    ['only warns of a broken connection without visitors', 'warning', undefined],
+  ])('%s', (_, severity, sites) => {
+    expect(complete('steady', { problems: [{ ...broken, sites }] }).problems).toMatchObject([{ severity }]);
+  });
+
+  it('takes harm and repeated errors from its last look, and leaves the tasks to the wait', () => {
+    const repeated = problemAbout('app', 'repeated-error', { severity: 'note' });
+
+    expect(listProblems(complete('steady', { problems: [crash, broken, repeated] }))).toEqual([
+      'warning broken-connection app',
+      'note repeated-error app',
+    ]);
+  });
+
+  it.each([
+    ['shop.test', ['shop.test']],
+    ['blog.test', ['blog.test', 'http://shop.test/']],
+  ])('names the host of a failing address once, if the route of %s is down', (name, expected) => {
+    const look = examination({ problems: [{ ...broken, sites: [{ name, isDown: true }] }] });
+    const { problems } = completeWait(examination({ wait: waitFor('steady') }), [siteWith(repeat(5, 502))], look);
+
+    expect(problems.flatMap(({ sites = [] }) => sites.map((site) => site.name))).toEqual(expected);
+  });
+});
+
+it.each<[string, WaitEnd['outcome'], Partial<Look>, unknown[]]>([
+  ['says so if the stack seems well', 'steady', {}, [expect.stringMatching(/^No request was seen/)]],
+  ["doesn't say so if it has failed", 'failed', {}, []],
+  ["doesn't say so if it has found harm", 'steady', { problems: [broken] }, []],
+  ["doesn't say so if it couldn't read the logs", 'steady', { lacksConnections: true }, []],
+  ['prints the requests of an access log', 'steady', { requests: [verbatim('9 of 9')] }, ['9 of 9']],
+])('a wait that has sent no request %s', (_, outcome, look, expected) => {
+  expect(complete(outcome, look).requests?.map(english)).toEqual(expected);
+});
