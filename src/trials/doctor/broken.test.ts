@@ -87,7 +87,7 @@ it('doctor reports nothing for a working connection, and lists an uncertain one 
   ]);
 });
 
-it("if the swarm can't be copied, doctor keeps its other findings and lists connections as unchecked", async () => {
+it("if the swarm can't be copied, doctor keeps its other problems and lists connections as unchecked", async () => {
   const swarm = await swarmWith({ db, api: client('back', 'exit 1') });
   const { problems, unchecked } = await reportOn(swarm, { state: ['broken'] });
   expect(problems.map(({ code }) => code)).toEqual(['crash-loop']);

@@ -206,13 +206,13 @@ describe("the doctor's warning about a task that moves away from its volume", ()
   });
 });
 
-describe("findings of check in the doctor's report", () => {
+describe("problems of check in the doctor's report", () => {
   const client = (script: string) => ({ network: 'front', script, container: { Env: ['DB_HOST=db'] } });
 
   it.each([
     ['becomes evidence for a crash', 'exit 1', ['crash-loop', 'single-manager']],
     ['stays a note while the service runs', 'sleep 1d', ['single-manager', 'no-shared-network']],
-  ])("in the doctor's report, a finding of check %s", async (_, script, expected) => {
+  ])("in the doctor's report, a problem of check %s", async (_, script, expected) => {
     const swarm = await testSwarm();
     for (const name of ['front', 'back']) await swarm.network(name);
     await swarm.create('db', { network: 'back' });
@@ -223,7 +223,7 @@ describe("findings of check in the doctor's report", () => {
   });
 });
 
-describe("the doctor's findings for two services that wait for each other", () => {
+describe("the doctor's problems for two services that wait for each other", () => {
   const check = (test: string, StartPeriod = 0) => ({
     Healthcheck: { Test: ['CMD-SHELL', test], Interval: 2e9, Retries: 2, StartPeriod },
   });
@@ -232,22 +232,22 @@ describe("the doctor's findings for two services that wait for each other", () =
   const one = [/^error mutual-wait api.*api, web\..*api waits for web.*web waits for api/];
 
   it.each<[string, ServiceOptions, ServiceOptions, RegExp[]]>([
-    ['one finding for services whose health checks call each other', asks('web'), asks('api'), one],
+    ['one problem for services whose health checks call each other', asks('web'), asks('api'), one],
     [
-      'one finding for services that check each other during their start period',
+      'one problem for services that check each other during their start period',
       asks('web', 3600e9),
       asks('api', 3600e9),
       one,
     ],
     [
-      "one finding for services that crash because they can't resolve each other",
+      "one problem for services that crash because they can't resolve each other",
       crashes("bad address 'web'"),
       crashes('host not found: api'),
       one,
     ],
-    ['one finding for a crash and a health check that wait for each other', crashes('ENOTFOUND web'), asks('api'), one],
+    ['one problem for a crash and a health check that wait for each other', crashes('ENOTFOUND web'), asks('api'), one],
     [
-      'two findings if only one of two failing services waits for the other',
+      'two problems if only one of two failing services waits for the other',
       crashes("FATAL: role web doesn't exist"),
       asks('api'),
       [/^error crash-loop api/, /^error unhealthy web/],

@@ -21,7 +21,7 @@ async function swarmWith(app: ServiceOptions): Promise<Observation> {
 async function verdictOn(cluster: Observation, step: TaskStep): Promise<string | undefined> {
   const fix = say('Repair it.');
   const repair = { title: fix, steps: [step] };
-  const finding: SwarmProblem = {
+  const problem: SwarmProblem = {
     code: 'crash-loop',
     severity: 'error',
     subject: theSwarm,
@@ -32,7 +32,7 @@ async function verdictOn(cluster: Observation, step: TaskStep): Promise<string |
     repair,
   };
 
-  const [tried] = await withTriedRepairs({ cluster, host, problems: [finding] });
+  const [tried] = await withTriedRepairs({ cluster, host, problems: [problem] });
   return tried && (tried.command ?? english(tried.fix));
 }
 

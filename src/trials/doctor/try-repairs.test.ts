@@ -7,7 +7,7 @@ import { fullReport, readForReport } from './examine';
 
 const reserving = (MemoryBytes: number) => ({ Resources: { Reservations: { MemoryBytes } } });
 
-async function findingOf({ client }: TestSwarm, code: string): Promise<string | undefined> {
+async function describeProblem({ client }: TestSwarm, code: string): Promise<string | undefined> {
   const { problems } = await fullReport({ swarm: await readForReport(client), host });
   return troubles(problems).find((text) => text.includes(` ${code} `));
 }
@@ -41,23 +41,23 @@ describe('a fix that moves a service back to its data', () => {
   ])('is given for %s only while the node has room', async (_, more, advice) => {
     const { swarm, fill } = await movedDatabase(drain, more);
     await swarm.changeNode('swarm-2', { Availability: 'active' });
-    expect(await findingOf(swarm, 'data-left-behind')).toContain(advice);
+    expect(await describeProblem(swarm, 'data-left-behind')).toContain(advice);
 
     await fill();
     await swarm.pass(30);
-    const blocked = await findingOf(swarm, 'data-left-behind');
+    const blocked = await describeProblem(swarm, 'data-left-behind');
     expect(blocked).toMatch(/swarm-2, has only .* free.*Something is in the way.* \$ undefined$/);
     expect(blocked).not.toContain(advice);
   });
 
   it('asks to start a node that is down, and to activate one that is drained', async () => {
     const down = await movedDatabase(({ client }) => client.lab.power('swarm-2', 'off'));
-    const advice = await findingOf(down.swarm, 'data-left-behind');
+    const advice = await describeProblem(down.swarm, 'data-left-behind');
     expect(advice).toContain('First start the node swarm-2');
     expect(advice).not.toContain('availability');
 
     const drained = await movedDatabase(drain);
-    expect(await findingOf(drained.swarm, 'data-left-behind')).toContain('availability of swarm-2 to active');
+    expect(await describeProblem(drained.swarm, 'data-left-behind')).toContain('availability of swarm-2 to active');
   });
 });
 
@@ -67,8 +67,8 @@ it('offers no rollback to a version for which no node is left', async () => {
   await swarm.pass(60);
   await swarm.update('app', { script: 'exit 1', on: 'swarm-3' });
   await swarm.pass(14);
-  expect(await findingOf(swarm, 'update-paused')).toContain('$ docker service rollback app');
+  expect(await describeProblem(swarm, 'update-paused')).toContain('$ docker service rollback app');
 
   await drain(swarm);
-  expect(await findingOf(swarm, 'update-paused')).toMatch(/in the way.*waits for swarm-2.* \$ undefined$/);
+  expect(await describeProblem(swarm, 'update-paused')).toMatch(/in the way.*waits for swarm-2.* \$ undefined$/);
 });
