@@ -34,9 +34,9 @@ const frames = {
   snippets: { part: editors, cut: { width: 760, height: 390 } },
   palette: { part: '.quick-input-widget' },
   repository: { part: editors, window: { height: 768 } },
-  plan: { part: lastGroup, window: { width: 1900 }, cut: { height: 660 } },
+  plan: { part: lastGroup, window: { width: 1900 }, cut: { height: 630 } },
   map: { part: editors, window: { width: 1300, height: 460 } },
-  underline: { part: editors, hover: '.squiggly-warning', cut: { height: 310 } },
+  underline: { part: editors, hover: '.squiggly-warning', cut: { height: 336 } },
   doctor: { part: lastGroup, window: { width: 900 }, cut: { height: 392 } },
 };
 
@@ -62,6 +62,7 @@ async function takePicture({ page }, name) {
   await page.mouse.move(0, 0);
   if (hover) await page.locator(hover).hover({ force: true });
   await page.waitForTimeout(3_000);
+  for (const frame of page.frames()) await frame.getByText('Trying a fix on a copy').waitFor({ state: 'hidden' });
 
   const clip = { ...(await page.locator(part).boundingBox()), ...cut };
   const input = await page.screenshot({ clip, style: '.notifications-toasts { display: none !important }' });
