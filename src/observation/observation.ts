@@ -32,7 +32,7 @@ export interface Observation {
   readonly unrunnableChecks?: ReadonlyMap<string, string> | undefined;
   /** The hidden values of the images' own variables. No quoted output may show them. */
   readonly imageCredentials?: readonly string[] | undefined;
-  /** True if nobody reads the problems' evidence, so that it needn't quote a task's error. Hiding credentials is slow. */
+  /** True if the caller doesn't read the problems' evidence, which then needn't quote a task's error. Hiding credentials is slow. */
   readonly skipsQuotes?: boolean | undefined;
   /** The time at which the queried engine started. */
   readonly started?: string | undefined;
