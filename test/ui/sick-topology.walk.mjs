@@ -38,6 +38,9 @@ export default async function walk(workbench, step) {
     await frame.locator('#find').fill('shop_db.1');
     await frame.locator('#find').press('Enter');
     await frame.locator('#details-facts dd', { hasText: 'swarm-2' }).first().waitFor();
+    // The details narrow the diagram, and its tasks move in the next frame.
+    const widthOf = (selector) => frame.locator(selector).evaluate((element) => element.clientWidth);
+    await workbench.until(async () => (await widthOf('#canvas')) === (await widthOf('#stage')), 'the new layout');
     await workbench.shot('database');
     const { x, y } = await frame.locator('.here').boundingBox();
     await workbench.page.mouse.click(x + 8, y + 8);
