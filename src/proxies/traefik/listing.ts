@@ -21,7 +21,7 @@ import { replaced } from './middlewares';
 import { expandChains, mayExist, routerError } from './router-errors';
 import type { Protocol, Router, Routes } from './routes';
 import { parseLabels, routesOf, withProviderSuffix } from './routes';
-import { goRegex, normalizeTraefikName, partsOfRule } from './rule';
+import { defaultPriority, goRegex, normalizeTraefikName, partsOfRule } from './rule';
 import { backendAt, membersOf } from './services';
 import type { Options, Setup } from './setup';
 import { hasTraefikOption, hasUnreadFile, readsContainers } from './setup';
@@ -194,12 +194,12 @@ export class Listing {
     return { id: protocol === 'tcp' ? `tcp ${id}` : id, name: withoutProvider(id), declaredIn, owner, ...details };
   }
 
-  /** Compares a router's own priority with its default, which is the length of its rule. */
+  /** Compares a router's own priority with its default. */
   #priorityOf(protocol: Protocol, id: string): ProxyRoute['priority'] {
     const [router] = this.#copies[protocol].get(id) ?? [];
     if (!router || !Number(router.options.get('priority'))) return undefined;
 
-    return router.priority < router.rule.length ? 'lowered' : 'raised';
+    return router.priority < defaultPriority(router.rule) ? 'lowered' : 'raised';
   }
 
   #detailsOf(routes: Routes, id: string, owner: string | undefined): Details {

@@ -21,7 +21,15 @@ import { withFrontends } from './frontends';
 import type { Refusal } from './refusals';
 import { refusalOf } from './refusals';
 import type { Rule } from './rule';
-import { convertV1Rule, defaultRule, normalizeTraefikName, readConstraints, readRule, serviceName } from './rule';
+import {
+  convertV1Rule,
+  defaultPriority,
+  defaultRule,
+  normalizeTraefikName,
+  readConstraints,
+  readRule,
+  serviceName,
+} from './rule';
 import type { Options, Setup } from './setup';
 import { hasTraefikOption, isTraefikOptionOn, ownLabels } from './setup';
 import type { Discovery, Host } from './tasks';
@@ -268,7 +276,7 @@ class Gathered {
       const form = /^v[23]$/.exec(options.get('rulesyntax') ?? '')?.[0] as RuleSyntax | undefined;
       const known = {
         rule,
-        priority: Number(options.get('priority')) || (isTcp && rule === 'HostSNI(`*`)' ? -1 : rule.length),
+        priority: Number(options.get('priority')) || (isTcp && rule === 'HostSNI(`*`)' ? -1 : defaultPriority(rule)),
         entryPoints: [named, preferred].find((list) => list.length > 0) ?? all,
         middlewares: splitCommaList(options.get('middlewares')).map((one) => withProviderSuffix(one, name)),
         tls: hasTraefikOption(options, 'tls'),

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { httpRequest } from '../../simulation/unix';
-import { convertV1Rule, defaultRule, readRule } from './rule';
+import { convertV1Rule, defaultPriority, defaultRule, partsOfRule, readRule } from './rule';
 
 const fits = (rule: string, path = '/', host = 'a.test') => {
   const read = readRule(rule);
@@ -30,4 +30,24 @@ it("Traefik builds a default rule from a service's name, domain or template", ()
   expect(rule('Host(`{{ trimPrefix "shop_" .Name }}.test`)')).toBe('Host(`web.test`)');
   expect(rule('Host(`{{ normalize .Name }}.test`)')).toBe('Host(`shop-web.test`)');
   expect(rule('{{ unknown }}')).toBe('');
+});
+
+it.each([
+  ['*.a.test', 'x.a.test', 306, false],
+  ['*.A.test', 'x.a.test', 307, true],
+  ['*.a.test', 'x.y.a.test', 308, false],
+  ['*', 'x.y.a.test', 307, true],
+  ['A.test', 'a.test', 308, true],
+  ['**.a.test', 'x.y.a.test', 307, false],
+  ['**.A.test', 'x.y.a.test', 308, true],
+  ['**.a.test', 'a.test', 308, false],
+  ['**.a.test', 'xa.test', 308, false],
+])('Host(`%s`) takes %s in version %s: %s', (value, host, version, expected) => {
+  const rule = readRule(`Host(\`${value}\`)`, 'v3', version);
+  expect(typeof rule === 'function' && rule(httpRequest('/', { headers: { host } }))).toBe(expected);
+});
+
+it('a double wildcard ranks below the hosts that it covers, and gets a valid host for its trial', () => {
+  expect(defaultPriority('Host(`**.a.test`)')).toBe(defaultPriority('Host(`*.a.test`)') - 1);
+  expect(partsOfRule('Host(`**.a.test`)').hosts).toEqual(['swarmscope.a.test']);
 });

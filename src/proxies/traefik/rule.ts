@@ -75,15 +75,20 @@ const ofSecond: Matchers<HttpRequest> = {
     }),
   clientip: isClientInRange,
 };
-/** Since Traefik 3.7, a leading `*` matches the first label of a host name. */
-const withWildcards: Matchers<HttpRequest> = {
-  ...ofThird,
-  host: (request, value) =>
-    hasHost(
-      request,
-      value.replace(/^\*(?=\.)/, () => askedHost(request).split('.')[0]!),
-    ),
-};
+
+/** Since Traefik 3.7, `*` matches every host, and a leading `*.` its first label. Since 3.8, `**.` matches several labels. */
+function fitsWildcard(request: HttpRequest, value: string, version: number): boolean {
+  const host = hostOf(request);
+  if (version >= 308 && value.startsWith('**.')) return host.endsWith(value.slice(2).toLowerCase());
+
+  return value === '*' || hasHost(request, value) || host.replace(/^[^.]*/, '*') === value.toLowerCase();
+}
+
+const doubleWildcard = /\*\*(?=\.)/g;
+
+/** A router without a priority gets the length of its rule, in which the stars of `**.` don't count. */
+export const defaultPriority = (rule: string): number => rule.replace(doubleWildcard, '').length;
+
 /** Matchers that take a name and a value, not a list of alternatives. */
 const pairs = /^(?:header|label|query)/;
 
@@ -92,7 +97,8 @@ const pairs = /^(?:header|label|query)/;
  * message. Without `syntax`, accepts both v2 and v3.
  */
 export function readRule(text: string, syntax?: RuleSyntax, version = 211): Rule | string {
-  const ofVersion = version < 307 ? ofThird : withWildcards;
+  const ofVersion: Matchers<HttpRequest> =
+    version < 307 ? ofThird : { ...ofThird, host: (request, value) => fitsWildcard(request, value, version) };
   const read = (form: RuleSyntax) => {
     const rule = checkedRule(text, form);
     return 'step' in rule ? rule : testOf(rule.condition, form === 'v2' ? ofSecond : ofVersion);
@@ -131,7 +137,7 @@ function addPart(parts: RequestParts, matcher: string, value: string): void {
   if (matcher === 'method') parts.methods.push(value.toUpperCase());
   else if (matcher === 'hostregexp') parts.addHostPattern(isTemplate ? ofTemplate(value, '.') : value);
   else if (matcher.startsWith('host') && isTemplate) parts.addHostPattern(ofTemplate(value, '.'));
-  else if (matcher.startsWith('host')) parts.hosts.push(value.replace('*', anyWord));
+  else if (matcher.startsWith('host')) parts.hosts.push(value.replace(/\*+/, anyWord));
   else if (matcher === 'pathregexp') parts.addPathPattern(value);
   else if (isTemplate) parts.addPathPattern(ofTemplate(value, '/'));
   else parts.addPrefix(value);

@@ -6,7 +6,7 @@ import type { Program } from '../../simulation/unix';
 const releases = `1.7.34 maroilles 1.16, 2.0.7 montdor 1.13, 2.1.9 cantal 1.13, 2.2.11 chevrotin 1.14, 2.3.7 picodon 1.15, 2.4.14 livarot 1.16,
   2.5.7 brie 1.17, 2.6.7 rocamadour 1.17, 2.7.3 epoisses 1.17, 2.8.8 vacherin 1.19, 2.9.10 banon 1.20, 2.10.7 saintmarcelin 1.21,
   2.11.24 mimolette 1.23, 3.0.4 beaufort 1.22, 3.1.7 comte 1.23, 3.2.5 munster 1.23, 3.3.7 saintnectaire 1.23, 3.4.0 chaource 1.23,
-  3.5.6 chabichou 1.24, 3.6.24 ramequin 1.25, 3.7.9 langres 1.25`;
+  3.5.6 chabichou 1.24, 3.6.25 ramequin 1.26, 3.7.23 langres 1.27, 3.8.3 salers 1.27`;
 
 /** The numbers of a Traefik's version, such as `3.6`. It is `latest` or undefined if they aren't known. */
 export type Tag = string | undefined;

@@ -51,6 +51,10 @@ it.each<[Kind, string, string, boolean]>([
   ['entrypoints', 'allowacmebypass', 'true', true],
   ['entrypoints', 'address', '127.0.0.1:80', false],
   ['middlewares', 'forwardauth.authsigninurl', 'https://login.test', true],
+  ['entrypoints', 'http.aliasheadersstrategy', 'drop', false],
+  ['entrypoints', 'forwardedheaders.addxforwardedschemeheaders', 'true', true],
+  ['static', 'serverstransport.minversion', 'VersionTLS13', false],
+  ['middlewares', 'tap.request.service', 'audit', false],
   ['middlewares', 'plugin.rewrite.to', '/', false],
 ])('in %s, %s=%s is understood: %s', (kind, name, value, expected) => {
   expect(understoodByTraefik[kind].isUnderstood(name, value)).toBe(expected);

@@ -29,8 +29,9 @@ export const understoodByTraefik = {
   static: classify({
     steering: `
       {core,entrypoints,hostresolver,hub,providers,spiffe}* api.basepath accesslog.otlp* log.otlp*
-      experimental.{abortonpluginfailure,devplugin*,hub}
-      serverstransport.{forwardingtimeouts.*,spiffe*} tcpserverstransport.tls.spiffe*`,
+      experimental.{abortonpluginfailure,defaultruntimeversion,devplugin*,hub} global.aliasheadersstrategy
+      serverstransport.forwardingtimeouts.*
+      {serverstransport,tcpserverstransport.tls}.{ciphersuites,curvepreferences,maxversion,minversion,spiffe}*`,
     imitated: String.raw`
       core.defaultrulesyntax=v[23] serverstransport.forwardingtimeouts.*=TIME|\d+s?
       providers.{docker,swarm,providersthrottleduration} providers.file providers.file.*
@@ -43,7 +44,7 @@ export const understoodByTraefik = {
   entrypoints: classify({
     steering: `
       address asdefault {forwardedheaders,proxyprotocol}.trustedips transport.respondingtimeouts.*
-      http.{maxheaderbytes,middlewares*,redirections*,tls*,underscoreheadersstrategy}`,
+      http.{maxheaderbytes,maxheadervaluecount,middlewares*,redirections*,tls*} http.{alias,underscore}headersstrategy`,
     imitated: String.raw`
       address=(?:0\.0\.0\.0|\[::\])?:\d+(?:/tcp)? asdefault
       {forwardedheaders,proxyprotocol}.trustedips=${addresses} transport.respondingtimeouts.*=TIME|\d+s?
@@ -52,7 +53,7 @@ export const understoodByTraefik = {
   }),
 
   routers: classify({
-    steering: 'entrypoints middlewares parentrefs priority rule rulesyntax service tls*',
+    steering: 'entrypoints middlewares parentrefs priority respondingtimeouts* rule rulesyntax service tls*',
     imitated: String.raw`
       rule rulesyntax entrypoints middlewares service priority=-?\d+ tls tls.{certresolver,domains*,options}`,
   }),
@@ -70,7 +71,7 @@ export const understoodByTraefik = {
   }),
 
   serverstransports: classify({
-    steering: '{certificates,ciphersuites,forwardingtimeouts,maxversion,minversion,peercerturi,spiffe}*',
+    steering: '{certificates,ciphersuites,curvepreferences,forwardingtimeouts,maxversion,minversion,peercert,spiffe}*',
     imitated: String.raw`forwardingtimeouts.*=TIME|\d+s?`,
   }),
 
@@ -78,7 +79,7 @@ export const understoodByTraefik = {
     steering: `
       {addprefix,approot,authtlspasscertificatetoupstream,chain,plugin,redirectregex,redirectscheme,replacepath}*
       {requestheadermodifier,requestredirect,responseheadermodifier,rewritetarget,snippet,stripprefix}*
-      {upstreamvhost,urlrewrite}* {basic,digest}auth.users buffering.{maxresponsebodybytes,retryexpression}
+      {tap,upstreamvhost,urlrewrite}* {basic,digest}auth.users buffering.{maxresponsebodybytes,retryexpression}
       circuitbreaker.expression compress.{defaultencoding,encodings} errors.{status,statusrewrites*}
       forwardauth.{address,tls.ca,tls.cert,tls.key} headers.{allowedhosts,sslforcehost}
       inflightreq.amount ip{allow,white}list.{sourcerange,ipstrategy.depth} *.excludedips
