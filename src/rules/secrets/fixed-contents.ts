@@ -10,7 +10,7 @@ import { variablesIn } from '../../stack/compose/template';
 import type { ComposeFileObject } from '../../stack/compose/types';
 import { scopedName } from '../../stack/convert/namespace';
 import { editFix } from '../../stack/fixes/fix';
-import { fingerprint } from '../../stack/snapshot/fingerprint';
+import { fitsFingerprint } from '../../stack/snapshot/fingerprint';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
@@ -112,7 +112,7 @@ function checkChange(facts: FileFacts, report: Report, { kind, key, object, exis
   const known = cluster?.fingerprints?.[existing.Name];
   const data = contents.get(object.file);
   if (kind === 'configs' && data && (existing.Data ?? known) !== undefined) {
-    if (existing.Data === undefined ? known === fingerprint(fromBase64(data)) : data === existing.Data) return;
+    if (known ? fitsFingerprint(fromBase64(data), known) : data === existing.Data) return;
     const message = say(
       '"{0}" already exists with different contents, and secrets and configs can’t be changed. Give it a new name.',
       existing.Name,

@@ -1,5 +1,8 @@
 // A plan fills a snapshot's hidden values from the stack file. A mark of one byte tells it when a value has changed.
 import { hiddenValue } from '../../formats/credentials';
+import { credentialsIn } from '../../formats/credentials/in-text';
+import { emptyCredentialContext } from '../../formats/credentials/known';
+import { contentOf } from '../../formats/octets';
 import { fingerprint } from './fingerprint';
 
 export const hiddenPart = /\(hidden\)(?:~[\da-f]{2})?/;
@@ -21,4 +24,13 @@ export const withoutMarks = (shown: string): string => shown.replace(new RegExp(
 export function contradictsMark(shown: string, text: string): boolean {
   const [found] = mark.exec(shown) ?? [];
   return found !== undefined && found !== markOf(text);
+}
+
+/**
+ * Returns the first two bytes of a config's fingerprint, or undefined if it names a credential. With the whole hash,
+ * a reader who knows the rest of the file could test guesses of its password.
+ */
+export function markConfig(bytes: Uint8Array): string | undefined {
+  const hasCredential = credentialsIn(contentOf(bytes), emptyCredentialContext, false).length > 0;
+  return hasCredential ? undefined : fingerprint(bytes).slice(0, 'sha256:'.length + 4);
 }

@@ -7,6 +7,7 @@ import type { ManagerView } from '../checks/cluster/cluster-view';
 import { readManagerImages } from '../images/manager-images';
 import { fingerprint } from './fingerprint';
 import { keepReadTexts } from './kept-fields';
+import { markConfig } from './marks';
 
 /** A snapshot of a swarm, with everything needed to copy it. */
 export interface SwarmSnapshot extends ClusterView {
@@ -65,7 +66,11 @@ export async function readSnapshot(client: EngineClient, showValues = false): Pr
   const { Name, ServerVersion, OperatingSystem, KernelVersion } = await infoOfManager(client);
   const view = await readCluster(client);
   const fingerprints: Record<string, string> = {};
-  for (const { Spec } of view.configs) fingerprints[Spec.Name] = fingerprint(fromBase64(Spec.Data ?? ''));
+  for (const { Spec } of view.configs) {
+    const mark = (showValues ? fingerprint : markConfig)(fromBase64(Spec.Data ?? ''));
+    if (mark) fingerprints[Spec.Name] = mark;
+  }
+
   const configs = view.configs.map(({ Spec: { Data: _, ...Spec }, ...config }) => ({ ...config, Spec }));
   const snapshot: SwarmSnapshot = {
     snapshot: 1,

@@ -13,7 +13,7 @@ import { descriptionsOf } from '../../../stack/deploy/describe';
 import { taggedImage } from '../../../stack/deploy/image';
 import { beforeDeploy } from '../../../stack/deploy/read';
 import { combinedConfig } from '../../../stack/project/together';
-import { fingerprint } from '../../../stack/snapshot/fingerprint';
+import { fitsFingerprint } from '../../../stack/snapshot/fingerprint';
 import { missingImages, suggestImages } from '../../complete/fitting/assumed-images';
 import type { Assumption } from '../../complete/fitting/assumption';
 import { hasMissingInputs, missingText } from '../../complete/fitting/complete-stack';
@@ -281,7 +281,7 @@ async function knownContents({ stack, loaded, read, cluster }: PlanOptions): Pro
       const name = object.name ?? scopedName(stack, key);
       const known = kind === 'configs' ? cluster?.fingerprints?.[name] : undefined;
       if (!bytes) continue;
-      const isSame = known === undefined || known === fingerprint(bytes);
+      const isSame = known === undefined || fitsFingerprint(bytes, known);
       data.set(`${kind} ${name}`, isSame ? toBase64(bytes) : otherContents);
     }
   }
