@@ -1,5 +1,6 @@
 // Packs the simulated swarm for sharing, and shows the user which files it would pass on.
 import * as vscode from 'vscode';
+import { readUserIgnores } from '../../client/node/git/user-ignores';
 import { listFiles } from '../../simulation/engine/journal/sharing/files';
 import { t } from '../../views/model/l10n';
 import type { PackedSwarm } from '../../views/sharing/file';
@@ -14,7 +15,7 @@ export async function packSwarm(app: App): Promise<PackedSwarm | undefined> {
   const files = (await inSlices(listFiles(journal), () => true))?.flat() ?? [];
   const ignored = await Promise.all(
     (vscode.workspace.workspaceFolders ?? []).map(({ uri }) =>
-      findIgnoredOnDisk(files, uri.fsPath, projectDiskOf(uri)),
+      findIgnoredOnDisk(files, uri.fsPath, projectDiskOf(uri), readUserIgnores),
     ),
   );
 

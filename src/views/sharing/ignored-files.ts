@@ -61,13 +61,15 @@ export async function findIgnoredOnDisk(
   files: readonly JournalFile[],
   folder: string,
   disk: ProjectDisk,
+  readUserIgnores: (root: string) => Promise<string>,
 ): Promise<string[]> {
   if (files.length === 0) return [];
 
   const root = (await repositoryOf(folder, disk)) ?? folder;
   // In a linked work tree, `.git` is a file.
   const ofClone = await gitRulesIn(root, disk, '.git/info/exclude').catch(() => []);
-  const onDisk = await listDisk(folder, [...(await gitRulesAbove(root, folder, disk)), ...ofClone], disk);
+  const ofUser = ignoreRules(root, await readUserIgnores(root));
+  const onDisk = await listDisk(folder, [...(await gitRulesAbove(root, folder, disk)), ...ofClone, ofUser], disk);
   const sizes = new Set(files.map(({ text }) => bytesOf(text).length));
   const ignored = { names: new Set<string>(), texts: new Set<string>() };
   const open = { names: new Set<string>(), texts: new Set<string>() };

@@ -120,7 +120,7 @@ it("the user's folder tells which files Git ignores, also after a copy was renam
   const inSwarm = { '/etc/a': 'renamed', '/edited.txt': 'old', '/index.html': 'page', '/b.js': 'built', '/c': 'other' };
   const listed = Object.entries(inSwarm).map(([path, text]) => ({ kind: 'file', path, text }) as const);
 
-  expect(await findIgnoredOnDisk(listed, '/repo', disk)).toEqual(['renamed', 'old', 'built']);
+  expect(await findIgnoredOnDisk(listed, '/repo', disk, async () => '')).toEqual(['renamed', 'old', 'built']);
 });
 
 it('a file that only this clone ignores counts too, unless .gitignore takes it back', async () => {
@@ -132,5 +132,12 @@ it('a file that only this clone ignores counts too, unless .gitignore takes it b
   });
   const listed = ['mine', 'public'].map((text) => ({ kind: 'file', path: '/copy', text }) as const);
 
-  expect(await findIgnoredOnDisk(listed, '/repo/api', disk)).toEqual(['mine']);
+  expect(await findIgnoredOnDisk(listed, '/repo/api', disk, async () => '')).toEqual(['mine']);
+});
+
+it('a file that only the user’s global list ignores counts too, unless .gitignore takes it back', async () => {
+  const disk = memoryDisk({ '.gitignore': '!demo.local\n', 'login.local': 'mine', 'demo.local': 'public' });
+  const listed = ['mine', 'public'].map((text) => ({ kind: 'file', path: '/copy', text }) as const);
+
+  expect(await findIgnoredOnDisk(listed, '/repo', disk, async () => '*.local\n')).toEqual(['mine']);
 });
