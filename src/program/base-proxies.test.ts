@@ -112,6 +112,9 @@ describe('the routes of nginx-proxy', () => {
     ['another node', { deploy: on('worker') }, 1, /a\.test.*sees only the containers of its own node/],
     ['another network', { networks: ['back'] }, 1, /shares no network/],
     ['another port', { environment: { VIRTUAL_HOST: 'a.test', VIRTUAL_PORT: '81' } }, 1, /81/],
+    ['TLS to a plain server', { environment: { VIRTUAL_HOST: 'a.test', VIRTUAL_PROTO: 'https' } }, 0, /protocol https/],
+    ['plain HTTP, spelt out', { environment: { VIRTUAL_HOST: 'a.test,b.test', VIRTUAL_PROTO: 'http' } }, 0, /arrives/],
+    ['FastCGI', { environment: { VIRTUAL_HOST: 'a.test', VIRTUAL_PROTO: 'fastcgi', VIRTUAL_PORT: '81' } }, 1, /81/],
   ])('%s', async (_, edit, expected, words) => {
     const { status, out } = await makeChange(stack(edge, site), stack(edge, { ...site, ...edit })).plan();
 

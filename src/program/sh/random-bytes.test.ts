@@ -27,6 +27,15 @@ it('the random bytes in containers differ between swarms, unless a seed is given
   expect(await drawFromEach('--seed', '1')).toEqual(await drawFromEach('--seed', '1'));
 });
 
+it('a script that seeds $RANDOM gets the same numbers in every swarm', async () => {
+  const draw = async () =>
+    (await run("docker run -q debian bash -c 'RANDOM=7; echo $RANDOM $RANDOM'", '--nodes', '1')).out;
+  const first = await draw();
+
+  expect(first).toMatch(/^\d+ \d+\n$/);
+  expect(await draw()).toBe(first);
+});
+
 it('serve gives each new swarm its own secret, unless a seed is given', () => {
   const secretWith = (...args: string[]) => readServeOptions(args)?.config.secret;
 

@@ -38,6 +38,8 @@ const values = [
   '{"note":"plum"}',
   'https://hooks.example.com/plum-otter',
   'https://example.com/?ref=plum',
+  'door://cGx1bQplum0aB3xQ9z',
+  'plum/otter',
   'https://plum@example.com',
 ];
 
@@ -90,6 +92,7 @@ it.each(Object.entries(places))('a snapshot keeps no private text in a %s', (_, 
 it.each<ContainerSpec>([
   { Env: ['DB_HOST=dtabase', 'PORT=8080', 'API=http://api:3000/v1', 'PGDATA=/data/pg', 'POSTGRES_USER=app', 'A='] },
   { Env: ['BROKERS=k1:9092,k2:9092', 'VIRTUAL_HOST=a.example.com', 'DEBUG=false', 'DOCKER_API_VERSION=1.44'] },
+  { Env: ['API=http://10.0.0.7:3000/v1', 'PEER=http://[fd00::7]:3000'] },
   { Args: ['redis-server', '--appendonly', 'yes', '--port', '6380', '--save', ''] },
   { Args: ['--entrypoints.web.address=:80', '--providers.swarm.network=edge', '--log.level=INFO'] },
   { Command: ['sh', '-c', 'until nc -z db 5432; do sleep 1; done; exec node server.js "$(cat /run/secrets/a)"'] },

@@ -68,6 +68,7 @@ describe('TALK-19: Tab completion in the shell', () => {
     ['swap go-demo my|', ['mycat', 'mysql']],
     ['size go|', ['go-demo', 'go-demo-db']],
     ['size go-demo go|', []],
+    ['size --det|', ['--detach']],
     ['docker service scale go|', ['go-demo=', 'go-demo-db=']],
     ['docker service rm go-demo go|', ['go-demo-db']],
     ['docker -H x service ps w|', ['web']],

@@ -48,6 +48,15 @@ describe('a name', () => {
     expect(await codesOf(web({}), web({ QUEUE_URL: 'redis://store/1' }))).toEqual([]);
   });
 
+  it('that stays in its variable isn’t replaced by a name beside it, or by one in another variable', async () => {
+    const web = (environment: object) => job('cache', { deploy: {}, environment });
+    const before = web({ CACHE_URL: 'redis://cache/0', QUEUE_URL: 'redis://cache/1' });
+
+    const beside = web({ CACHE_URL: 'redis://cache/0', QUEUE_URL: 'redis://cache/1,redis://store/1' });
+    const elsewhere = web({ CACHE_URL: 'redis://cache/0', MAIL_URL: 'redis://store/1' });
+    expect([await codesOf(before, beside), await codesOf(before, elsewhere)]).toEqual([[], []]);
+  });
+
   it('that no service had may be outside the swarm', async () => {
     expect(await codesOf(job('nas'), job('backup'))).toEqual([]);
   });
