@@ -20,7 +20,7 @@ import { withSwarm } from './real-swarm';
 export function waitWithProgress(
   place: SwarmLocation,
   stack: string,
-  limits: WaitLimits & Pick<StackWaitOptions, 'excuses' | 'before'>,
+  limits: WaitLimits & Pick<StackWaitOptions, 'excuses' | 'before' | 'reading'>,
   urls: readonly URL[],
 ): Promise<Examination> {
   const began = performance.now();

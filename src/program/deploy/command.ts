@@ -7,6 +7,7 @@ import { revertedChange } from '../../rules/updates/reverted-change';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import type { History } from '../../trials/deploy/history';
 import { describeUnfinished, servicesOfStack } from '../../trials/deploy/send';
+import { SharedReading } from '../../trials/doctor/shared-reading';
 import { idleAcceptances } from '../../trials/judge/acceptance';
 import type { DeploymentInputs } from '../../trials/run/prepared/deployment';
 import { prepareDeployment } from '../../trials/run/prepared/deployment';
@@ -95,9 +96,10 @@ async function deployAll(run: Run, paths: readonly string[]): Promise<number> {
 
   // A site that is down may need all of the stacks, so only the last wait asks for it.
   const upBefore = stacks.length > 1 ? await findWorkingSites(run.urls) : [];
+  const reading = stacks.length > 1 ? new SharedReading(performance) : undefined;
   for (const [index, deployment] of deployments.entries()) {
     const rest = stacks.slice(index + 1);
-    const status = await deployOne(run, deployment, rest.length > 0 ? upBefore : run.urls).catch((error) => {
+    const status = await deployOne(run, deployment, rest.length > 0 ? upBefore : run.urls, reading).catch((error) => {
       printError(messageOf(error));
       return 1;
     });
@@ -116,13 +118,18 @@ async function findWorkingSites(urls: readonly URL[]): Promise<URL[]> {
 }
 
 /** A stack is prepared only now, because it may need the networks of an earlier one. It rests on the plan's specs. */
-async function deployOne(run: Run, inputs: DeploymentInputs, urls: readonly URL[]): Promise<number> {
+async function deployOne(
+  run: Run,
+  inputs: DeploymentInputs,
+  urls: readonly URL[],
+  reading?: SharedReading,
+): Promise<number> {
   const { client, values } = run;
   const { stack } = inputs;
   const history = await openHistory(run, stack);
   const change = await prepareDeployment(client, inputs);
 
-  const { applied, saved, outcome } = await deployWithOutput(run, { history, change, urls });
+  const { applied, saved, outcome } = await deployWithOutput(run, { history, change, urls, reading });
   const status = exitStatuses[outcome];
   if (status === 0) return 0;
   if (!saved) {

@@ -18,8 +18,10 @@ async function openSwarm(files: Readonly<Record<string, string>> = {}) {
   const client = new EngineClient(simulation.transportFor('swarm-1'));
   const hooks = { beforeWrite: async (_path: string): Promise<unknown> => undefined };
   const writes: string[] = [];
+  const reads: string[] = [];
 
   const listener = await listenHttp({ kind: 'unix', path: `${folder}/s` }, async (request) => {
+    if (request.method === 'GET') reads.push(request.path);
     if (request.method !== 'GET') {
       writes.push(request.path);
       await hooks.beforeWrite(request.path);
@@ -35,6 +37,7 @@ async function openSwarm(files: Readonly<Record<string, string>> = {}) {
 
   const start = (...args: string[]) => {
     writes.length = 0;
+    reads.length = 0;
     vi.spyOn(process, 'cwd').mockReturnValue(folder);
     return run(deploy, '--host', `unix://${folder}/s`, ...args);
   };
@@ -43,6 +46,7 @@ async function openSwarm(files: Readonly<Record<string, string>> = {}) {
     client,
     hooks,
     writes,
+    reads,
     start,
     release(services: object, ...args: string[]) {
       fs.writeFileSync(`${folder}/shop.yml`, JSON.stringify({ services, volumes: { rows: {} } }));
@@ -211,6 +215,39 @@ it('a folder’s stacks go in the plan’s order, and the first failure ends the
   await client.services.remove('base_b');
   expect([(await start('--yes')).status, await images()]).toEqual([0, ['acme/a:1', 'acme/b:1']]);
   await expect(start('--rollback', '--yes')).rejects.toThrow('choose the stack with --stack');
+});
+
+it('a folder’s stacks share one reading of the swarm, until one of them changes', async () => {
+  const stack = (note: string) => `services: {web: {image: "acme/a:1", deploy: {labels: {note: ${note}}}}}`;
+  const { folder, start, reads } = await openSwarm({
+    'swarmscope.yml': 'stacks: {a: a.yml, b: b.yml, c: c.yml}',
+    ...Object.fromEntries(['a', 'b', 'c'].map((name) => [`${name}.yml`, stack('old')])),
+  });
+  await start('--yes');
+  const stopped = vi.spyOn(performance, 'now').mockReturnValue(0);
+  onTestFinished(() => stopped.mockRestore());
+  const countReadings = async () => {
+    expect((await start('--yes')).status).toBe(0);
+    return reads.filter((path) => path.endsWith('/swarm')).length;
+  };
+
+  expect(await countReadings()).toBe(1);
+  fs.writeFileSync(`${folder}/b.yml`, stack('new'));
+  expect(await countReadings()).toBe(2);
+});
+
+it.each([
+  ['--prune', ['acme/a:1']],
+  ['', ['acme/a:1', 'acme/b:1']],
+])('a stack is pruned if its deploy script is (%j)', async (option, left) => {
+  const { folder, start, images } = await openSwarm({
+    'deploy.sh': `docker stack deploy ${option} -c shop.yml shop`,
+    'shop.yml': JSON.stringify({ services: pair(1) }),
+  });
+  await start('--yes');
+  fs.writeFileSync(`${folder}/shop.yml`, JSON.stringify({ services: { a: pair(1).a } }));
+
+  expect([(await start('--yes')).status, await images()]).toEqual([0, left]);
 });
 
 it('a converted stack gets its env files as Compose reads them, and no example is ever sent', async () => {

@@ -11,6 +11,7 @@ import { isWhollySent, servicesOfStack } from '../../trials/deploy/send';
 import { judgeSwarm } from '../../trials/doctor/judged';
 import type { Excuse } from '../../trials/doctor/known-faults';
 import { markIgnored, markSilenced } from '../../trials/doctor/report';
+import type { SharedReading } from '../../trials/doctor/shared-reading';
 import { pollStack } from '../../trials/doctor/wait';
 import { isAccepted } from '../../trials/judge/acceptance';
 import { shownRefusal } from '../../trials/plan/credentials';
@@ -31,10 +32,12 @@ interface ConfirmedChange<T> {
   readonly change: PreparedChange<T>;
   readonly restores?: SavedState;
   readonly urls: readonly URL[];
+  readonly reading?: SharedReading | undefined;
 }
 
 /** Carries out a deployment or a rollback with the command's dialogs. */
-export async function deployWithOutput<T>(run: Run, { history, change, restores, urls }: ConfirmedChange<T>) {
+export async function deployWithOutput<T>(run: Run, confirmed: ConfirmedChange<T>) {
+  const { history, change, restores, reading } = confirmed;
   const { client } = run;
   const { stack } = history;
   const command = rollbackCommand(run, stack);
@@ -61,7 +64,8 @@ export async function deployWithOutput<T>(run: Run, { history, change, restores,
         run.afterInterruption = `${stack} is sent, and the swarm goes on. To take it back, run: ${command}`;
       else run.afterInterruption = `The deployment has changed nothing in ${stack}.`;
 
-      return awaitStack(run, stack, before, urls);
+      if (saved) reading?.forget();
+      return awaitStack(run, before, confirmed);
     },
   });
 }
@@ -79,7 +83,11 @@ function explainStop({ values }: Run, { sent, failed, unsent, conflicts }: Appli
 }
 
 /** Prints the report of `doctor --wait`, and returns its outcome. A stack without services needs no wait. */
-async function awaitStack(run: Run, stack: string, before: Observation, urls: readonly URL[]): Promise<WaitOutcome> {
+async function awaitStack(
+  run: Run,
+  before: Observation,
+  { history: { stack }, urls, reading }: ConfirmedChange<unknown>,
+): Promise<WaitOutcome> {
   const { client, values, gate, limits } = run;
   const isSilenced = await readProjectSilences(stack);
   const excuses: Excuse = async (problem, wasFailing) =>
@@ -88,7 +96,8 @@ async function awaitStack(run: Run, stack: string, before: Observation, urls: re
   try {
     if ((await servicesOfStack(client, stack)).length === 0) return 'well';
 
-    const waited = await waitWithProgress(values, stack, { ...limits, excuses, before }, urls).finally(clearProgress);
+    const options = { ...limits, excuses, before, reading };
+    const waited = await waitWithProgress(values, stack, options, urls).finally(clearProgress);
     const heard = await markSilenced(waited, (problem) => problem.code !== dataLeftBehind.code && isSilenced(problem));
     const judged = judgeSwarm(await markIgnored(heard, run.ignored), gate, stack);
 

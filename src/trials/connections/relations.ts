@@ -6,6 +6,7 @@ import { findTraefikReferences, isRuleLabel, readTraefikLabels } from '../../for
 import { decodeUtf8File } from '../../formats/text';
 import { stackOf } from '../../observation/observation';
 import { fromBase64 } from '../../simulation/runtime/base64';
+import { memoizeByObject } from '../../simulation/runtime/once';
 import { SwarmNames } from './names';
 import { hasRouteLabels, isFileProxy, isTunnel, labelsOf, readsRouteLabels } from './roles';
 
@@ -21,6 +22,8 @@ const anyHost = '*';
 
 /** Many services may repeat one definition of Traefik. A few show that it exists, and whether they agree. */
 const definersPerName = 3;
+
+const traefikLabelsOf = memoizeByObject((service: Service) => readTraefikLabels(labelsOf(service)));
 
 /** An index of the names that services use, read from their specs. It errs on the side of too many relations. */
 export class Relations {
@@ -63,7 +66,7 @@ export class Relations {
 
   /** Returns the names of Traefik's routers, services and middlewares that a service defines or refers to. */
   #usedNames(service: Service): string[] {
-    const inLabels = readTraefikLabels(labelsOf(service))
+    const inLabels = traefikLabelsOf(service)
       .flatMap(findTraefikReferences)
       .flatMap(({ kind, name }) => (kind === 'services' || kind === 'middlewares' ? name : []));
     const inSettings = readsRouteLabels(service) ? this.#textOf(service).match(labelledName) : [];
@@ -161,11 +164,11 @@ function indexBy(services: readonly Service[], keysOf: (service: Service) => rea
 }
 
 const definedNames = (service: Service): string[] =>
-  readTraefikLabels(labelsOf(service)).flatMap(({ protocol, name }) => (protocol && name) || []);
+  traefikLabelsOf(service).flatMap(({ protocol, name }) => (protocol && name) || []);
 
 /** Returns the hosts for which a service's labels ask for requests. Only Traefik's rules are read. */
 function routedHosts(service: Service): string[] {
-  const labels = readTraefikLabels(labelsOf(service));
+  const labels = traefikLabelsOf(service);
   if (labels.length === 0) return hasRouteLabels(service) ? [anyHost] : [];
 
   return labels

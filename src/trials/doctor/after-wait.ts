@@ -11,12 +11,13 @@ import { LogReader } from '../../observation/logs';
 import { breaks } from '../../problems/level';
 import { causeOf } from '../../rules/codes';
 import { brokenConnection } from '../../rules/connections/broken-connection';
+import type { ExaminedSwarm } from '../../rules/in-swarm';
 import type { Site } from '../../rules/routes/site-failed';
 import { findFailingSites, isFailingSite, siteFailed } from '../../rules/routes/site-failed';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { Deployment } from '../connections/logs/repeats';
 import { inStack } from '../connections/try-all';
-import { connectionsIn, readForReport } from './examine';
+import { connectionsIn } from './examine';
 import type { Examination } from './report';
 import { listOpenQuestions, reportOf } from './report';
 import { describeProxyAnswers, describeSite, explainFailingSites } from './sites';
@@ -28,19 +29,21 @@ export interface Look extends Examination {
   readonly isSettling?: boolean | undefined;
 }
 
-/** `firstSeen` is the wait's memory of the errors in the logs, and `start` the deployment's, if that is known. */
+interface LookOptions extends Pick<Deployment, 'firstSeen'> {
+  readonly sites: readonly Site[];
+  /** The start of the deployment, if that is known. */
+  readonly start: number | undefined;
+  readonly readSwarm: () => Promise<ExaminedSwarm>;
+}
+
 export async function examineStack(
   client: EngineClient,
   stack: string,
   host: HostTimers,
-  {
-    sites,
-    firstSeen,
-    start,
-  }: Pick<Deployment, 'firstSeen'> & { readonly sites: readonly Site[]; readonly start?: number | undefined },
+  { sites, firstSeen, start, readSwarm }: LookOptions,
 ): Promise<Look> {
   try {
-    const cluster = await readForReport(client, { stack });
+    const cluster = await readSwarm();
     const startedAt = start ?? findRecentDeployment(cluster.services?.filter(inStack(stack)) ?? [], cluster.now);
     const sitesAnswer =
       sites.length > 0 && sites.every((site) => !isFailingSite(site) && describeSite(site).length > 0);

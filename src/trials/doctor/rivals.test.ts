@@ -36,3 +36,18 @@ it.each([
 
   expect([...findFileProxies('shop', { services, configs })]).toEqual(isTried ? [proxy] : []);
 });
+
+it.each([
+  ['tries a service with the same host', 'shop.test', true],
+  ['leaves out a service that only has the same image', 'mail.test', false],
+])("a stack's examination %s", (_, host, isRival) => {
+  const routed = (name: string, site: string) =>
+    serviceOn(name, ['edge'], {
+      [`traefik.http.routers.${name}.rule`]: `Host(\`${site}\`)`,
+      'com.docker.stack.image': 'nginx:1.27',
+    });
+  const own = routed('shop_web', 'shop.test');
+  const other = routed('mail_web', host);
+
+  expect([...findRivals([own], [own, other])]).toEqual(isRival ? [other] : []);
+});

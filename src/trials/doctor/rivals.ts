@@ -2,10 +2,11 @@
 import type { Service } from '../../api';
 import { attachmentsOf, stackOf } from '../../observation/observation';
 import type { ClusterView } from '../../stack/checks';
+import { isRouteLabel } from '../../stack/fixes/labels';
 import { connectionsInSpec } from '../connections/collect';
 import { SwarmNames } from '../connections/names';
 import { Relations } from '../connections/relations';
-import { hasRouteLabels, isFileProxy, labelsOf } from '../connections/roles';
+import { isFileProxy, labelsOf } from '../connections/roles';
 
 /**
  * Returns the clients of a name that both `own` and another service have, the clients that mean one of `own` without
@@ -13,36 +14,27 @@ import { hasRouteLabels, isFileProxy, labelsOf } from '../connections/roles';
  */
 export function findRivals(own: readonly Service[], all: readonly Service[]): Set<Service> {
   const isOwn = new Set(own);
-  const networks = new Set(own.flatMap(attachmentsOf).map(({ Target }) => Target));
   const hosts = new Set(own.flatMap(listRoutedHosts));
   const names = new SwarmNames(all);
-
-  const usesSharedName = (client: Service) =>
-    attachmentsOf(client).some(({ Target }) => networks.has(Target)) &&
-    connectionsInSpec(client, names).some(({ kind, host }) => {
-      const owners = kind === 'reference' ? names.near(client, host) : [];
-      return owners.some((owner) => isOwn.has(owner)) && owners.some((owner) => !isOwn.has(owner));
-    });
   const left = new Set(
     own.flatMap(({ PreviousSpec }) => PreviousSpec?.TaskTemplate.Networks ?? []).map(({ Target }) => Target),
   );
-  const isCutOff = (client: Service) =>
-    connectionsInSpec(client, names).some(({ kind, host }) => {
-      if (kind !== 'reference' || names.near(client, host).length > 0) return false;
 
-      // A short name means a service of another stack only on a network that the two have shared.
-      const wasNear = attachmentsOf(client).some(({ Target }) => left.has(Target));
-      return [...names.meant(client, host), ...(wasNear ? names.elsewhere(client, host) : [])].some((owner) =>
-        isOwn.has(owner),
-      );
-    });
-  const sharesHost = (service: Service) => listRoutedHosts(service).some((host) => hosts.has(host));
+  function mayMeanOwn(client: Service, host: string): boolean {
+    const near = names.near(client, host);
+    if (near.length > 0) return near.some((owner) => isOwn.has(owner)) && near.some((owner) => !isOwn.has(owner));
 
-  return new Set(
-    all.filter(
-      (service) => !isOwn.has(service) && (sharesHost(service) || usesSharedName(service) || isCutOff(service)),
-    ),
-  );
+    // A short name means a service of another stack only on a network that the two have shared.
+    const wasNear = attachmentsOf(client).some(({ Target }) => left.has(Target));
+    const meant = [...names.meant(client, host), ...(wasNear ? names.elsewhere(client, host) : [])];
+    return meant.some((owner) => isOwn.has(owner));
+  }
+
+  const isRival = (service: Service) =>
+    listRoutedHosts(service).some((host) => hosts.has(host)) ||
+    connectionsInSpec(service, names).some(({ kind, host }) => kind === 'reference' && mayMeanOwn(service, host));
+
+  return new Set(all.filter((service) => !isOwn.has(service) && isRival(service)));
 }
 
 /** Returns the proxies whose files may have a route to one of a stack's services. */
@@ -60,6 +52,8 @@ export function findFileProxies(stack: string, { services = [], configs }: Clust
 
 const hostName = /[\w-]+(?:\.[\w-]+)+|(?<=`)[\w-]+(?=`)/g;
 
-/** Returns the words in a service's labels that may be hosts of its routes. One too many only costs a trial. */
+/** Returns the words in a service's labels for a proxy that may be hosts. One too many only costs a trial. */
 const listRoutedHosts = (service: Service): string[] =>
-  hasRouteLabels(service) ? (Object.values(labelsOf(service)).join(' ').toLowerCase().match(hostName) ?? []) : [];
+  Object.entries(labelsOf(service)).flatMap(([key, value]) =>
+    isRouteLabel(key) ? (value.toLowerCase().match(hostName) ?? []) : [],
+  );

@@ -27,7 +27,9 @@ import type { Look } from './after-wait';
 import { completeWait, examineStack } from './after-wait';
 import type { Excuse } from './known-faults';
 import { KnownFaults } from './known-faults';
+import { readForReport } from './read-for-report';
 import type { Examination } from './report';
+import type { SharedReading } from './shared-reading';
 import type { SiteWatch } from './sites';
 import { areSitesSettled, hasStopped } from './sites';
 import { withTriedRepairs } from './try-repairs';
@@ -66,6 +68,8 @@ export interface StackWaitOptions extends WaitLimits {
   readonly before?: Observation | undefined;
   /** The sites that have to answer. The wait stops their watch at its end. */
   readonly siteWatch?: SiteWatch | undefined;
+  /** Set by a caller that waits for several stacks in turn. */
+  readonly reading?: SharedReading | undefined;
 }
 
 /** The pause between polls, and the timeouts of a poll, of the first contact and of the final read, in milliseconds. */
@@ -96,6 +100,7 @@ export async function waitForStack(
     excuses,
     before,
     siteWatch,
+    reading,
   }: StackWaitOptions,
 ): Promise<Examination> {
   const began = clock.now();
@@ -121,6 +126,9 @@ export async function waitForStack(
   let unsteadyAnswers: readonly number[] = [];
   const listSites = () =>
     (siteWatch?.sites ?? []).map((site, at) => ({ ...site, steadyFrom: unsteadyAnswers[at] ?? 0 }));
+  const readSwarm = () => reading?.read(client, swarm) ?? readForReport(client, { stack });
+  const examine = (timers: HostTimers) =>
+    examineStack(client, stack, timers, { sites: listSites(), firstSeen, start: before?.now, readSwarm });
   const checks = new StartingChecks(client);
   const crashed = new Set<string>();
   let neighbours: { readonly tasks: readonly Task[] | undefined; readonly readAt: number } | undefined;
@@ -175,7 +183,7 @@ export async function waitForStack(
       // The examination keeps this thread busy, so an open request would run out of time although its site answers.
       await siteWatch?.stop();
       progress?.(say('Examining the connections, the data and the logs'));
-      look = await examineStack(client, stack, host, { sites: listSites(), firstSeen, start: before?.now });
+      look = await examine(host);
       siteWatch?.resume();
 
       if (look.isSettling && elapsed() + delays.settling < timeout) {
@@ -206,8 +214,7 @@ export async function waitForStack(
   if (!host) return completeWait(report, sites);
 
   const problems = await withTriedRepairs({ problems: report.problems, cluster: whole ?? {}, host });
-  if (problem === undefined)
-    look ??= await examineStack(client, stack, host, { sites: listSites(), firstSeen, start: before?.now });
+  if (problem === undefined) look ??= await examine(host);
   return completeWait({ ...report, problems }, sites, look);
 }
 

@@ -577,7 +577,10 @@ export class FileSystem {
   }
 
   #mountAt(path: string): MountedFiles | undefined {
-    return this.#mounts.find(({ target }) => (path[target.length] ?? '/') === '/' && path.startsWith(target));
+    // A machine has a mount for each volume, and V8 reads slowly past the end of a string.
+    return this.#mounts.find(({ target }) =>
+      path.length > target.length ? path[target.length] === '/' && path.startsWith(target) : path === target,
+    );
   }
 
   /** Maps a path into its mount, or to undefined if it crosses a symlink. With `link`, a final one isn't followed. */
