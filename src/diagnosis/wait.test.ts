@@ -305,6 +305,12 @@ describe('one-shot services in a deployment wait', () => {
       'open 9',
       { timeout: 9 },
     ],
+    [
+      "a view that only follows a change doesn't await a one-shot task",
+      [course('app', none, { runs: 90, end: 0 })],
+      'well 30',
+      { awaitsOneShots: false },
+    ],
     ["a one-shot task from before the deployment isn't awaited", [steady('app', none)], 'well 0'],
   ])('the wait for a deployment follows the rule: %s', check);
 

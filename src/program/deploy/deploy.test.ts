@@ -224,9 +224,9 @@ it('a folder’s stacks share one reading of the swarm, until one of them change
     ...Object.fromEntries(['a', 'b', 'c'].map((name) => [`${name}.yml`, stack('old')])),
   });
   await start('--yes');
-  const stopped = vi.spyOn(performance, 'now').mockReturnValue(0);
-  onTestFinished(() => stopped.mockRestore());
   const countReadings = async () => {
+    // A reading must not age, however slow the machine is.
+    vi.spyOn(performance, 'now').mockReturnValue(0);
     expect((await start('--yes')).status).toBe(0);
     return reads.filter((path) => path.endsWith('/swarm')).length;
   };

@@ -246,6 +246,12 @@ describe('unsure files', () => {
   const stacksIn = (...names: string[]) => Object.fromEntries(names.map((name) => [`${name}/stack.yml`, stack(name)]));
   const deployA = 'docker stack deploy -c a.yml a';
   const live = { 'live/a.yml': stack('a'), 'live/b.yml': stack('b') };
+  const inManual = (file: string) => ({
+    'a.yml': published('web', 80),
+    'a.sh': deployA,
+    [file]: published('web', 80),
+    'README.md': deployFile(file, 'b'),
+  });
 
   it.each<[string, Files, string[]]>([
     ['outside a deployed folder', { ...live, ...stacksIn('c', 'd', 'e'), 'up.sh': loop }, ['c', 'd', 'e']],
@@ -277,6 +283,8 @@ describe('unsure files', () => {
       { 'a.yml': stack('web'), 'a-staging.yml': stack('web', { deploy: { resources: {} } }) },
       ['a'],
     ],
+    ['that only a manual deploys, beside a script’s twin', inManual('a-prod.yml'), ['b']],
+    ['for staging that only a manual deploys', inManual('a-staging.yml'), []],
     ['whose twin alone is named as a stack', { 'a/stack.yml': stack('web'), 'a/compose.yml': stack('web') }, ['a']],
     ['whose twin alone is named for a swarm', { 'a/swarm.yml': stack('web'), 'a/compose.yml': stack('web') }, ['a']],
     ['that is named for a swarm like its twin', { 'a/stack.yml': stack('web'), 'a/swarm.yml': stack('web') }, []],

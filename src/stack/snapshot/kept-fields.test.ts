@@ -96,6 +96,7 @@ it.each<ContainerSpec>([
   { Args: ['redis-server', '--appendonly', 'yes', '--port', '6380', '--save', ''] },
   { Args: ['--entrypoints.web.address=:80', '--providers.swarm.network=edge', '--log.level=INFO'] },
   { Command: ['sh', '-c', 'until nc -z db 5432; do sleep 1; done; exec node server.js "$(cat /run/secrets/a)"'] },
+  { Command: ['/entry.sh'], Args: ['gunicorn', '--workers', '2'] },
   { Image: 'nginx', Args: ['nginx', '-g', 'daemon off;'] },
   { Healthcheck: { Test: ['CMD-SHELL', 'wget -qO- http://localhost:80/health > /dev/null 2>&1 || exit 1'] } },
   { Healthcheck: { Test: ['CMD', 'pg_isready', '-U', 'app', '-h', '127.0.0.1'] } },
@@ -106,6 +107,17 @@ it.each<ContainerSpec>([
   },
 ])('a snapshot keeps what rules read: %j', (container) => {
   expect(keepReadTexts(inContainer(container))).toEqual(inContainer(container));
+});
+
+it('a snapshot keeps the engine’s own words in a task’s error', () => {
+  const task = (Err: string) => ({
+    DesiredState: 'shutdown',
+    Status: { Err },
+    Spec: { ContainerSpec: { Args: ['a', 'plum'] } },
+  });
+  const { tasks } = keepReadTexts({ tasks: [task('exec: "plum": executable file not found')] } as never as ClusterView);
+
+  expect(tasks?.[0]?.Status.Err).toBe('exec: "(hidden)": executable file not found');
 });
 
 describe('a snapshot with hidden texts', () => {

@@ -98,6 +98,12 @@ it.each<[string, string, string, object]>([
     web('volumes: [./a.txt:/etc/a.txt:ro]', 'deploy: {placement: {max_replicas_per_node: 1}}'),
     { stops: ['local-path'] },
   ],
+  [
+    'a silenced problem',
+    calling(1),
+    `# swarmscope-ignore port-not-served\n${calling(1, level('a'))}`,
+    { repaired: [] },
+  ],
   ['a new note', web(), web('restart: always'), { stops: [], flaws: ['ignored-key'] }],
   ['another label of nodes', web(placed('a')), web(placed('b')), { assumed: ['node'] }],
   ['another volume', database(17, data), database(17, data.replace('rows', 'tables')), { stops: ['data-left-behind'] }],

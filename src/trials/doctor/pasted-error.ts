@@ -12,7 +12,6 @@ import type { ExaminedSwarm } from '../../rules/in-swarm';
 import { notStarting } from '../../rules/placement/no-suitable-node';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import { LoggedSwarm } from '../connections/logs/logged-swarm';
-import { isSite } from '../connections/logs/visits';
 import { isStandIn, withStandIns } from '../connections/manager/stand-ins';
 import { locateSymptom } from '../connections/symptoms/locate';
 import type { TestedCauses } from '../connections/symptoms/test-causes';
@@ -93,7 +92,7 @@ async function findInReport(text: string, options: PastedOptions): Promise<Paste
   return problems.flatMap((problem): PastedResult[] => {
     const { subject, message, fix, level, isEvidence, suspects = [] } = problem;
     if (level === 'note' || isEvidence) return [];
-    if (isOfProxy && !problem.sites?.length && !problem.connections?.some(isSite)) return [];
+    if (isOfProxy && !problem.sites?.length) return [];
 
     const confirmed = problem.confirmed ?? {
       code: codesOf(problem).find((own) => codes.includes(own)) ?? '',

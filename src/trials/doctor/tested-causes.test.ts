@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import type { Matrix } from '../../diagnosis/probe/probe';
 import { testSwarm, troubles } from '../../diagnosis/testing/swarm';
 import { english } from '../../formats/message';
+import { theSwarm } from '../../observation/swarm-problem';
 import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
 import { connectionsIn, readForReport } from './examine';
 import { testPastedError } from './pasted-error';
@@ -57,6 +58,24 @@ it('lets a probe rule out only what it has tested', async () => {
   expect(leftAfter('inner', ['swarm-1', 'swarm-2'])).toEqual([]);
   expect(leftAfter('temporary', ['swarm-1', 'swarm-2'])).toEqual(['esp-blocked', 'large-packets']);
   expect(leftAfter('inner', ['swarm-1', 'swarm-3'])).toContain('data-port-closed');
+});
+
+it.each([
+  ['swarm-3', 'lost', 'stays apart'],
+  ['swarm-2', 'unknown', 'stays apart'],
+  ['swarm-2', 'lost', 'joins it'],
+] as const)('if the probe’s way to %s is %s, a logged error %s', async (node, cell, expected) => {
+  const { report } = await examineFaults(await buildFaultySwarm('data-port-closed', 0));
+  const [logged] = report.problems.filter(({ suspects }) => suspects?.length);
+  const cells = [
+    ['ok', cell],
+    ['ok', 'ok'],
+  ] as const;
+  const matrix: Matrix = { network: 'inner', nodes: ['swarm-1', node], cells, virtualIP: ['ok', 'ok'] };
+  const found = { ...logged!, code: 'data-port-closed', subject: theSwarm, suspects: undefined };
+
+  const { problems } = withProbe(report, { matrix, problems: [found], unchecked: [] });
+  expect(problems.some(({ suspects }) => suspects?.length) ? 'stays apart' : 'joins it').toBe(expected);
 });
 
 it('gives the services that wait for one change of a node one problem', async () => {

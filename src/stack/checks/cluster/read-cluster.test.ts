@@ -15,6 +15,12 @@ describe('parsing a cluster description', () => {
     expect(readCluster(`${printed}\r\n${printed}`).nodes).toHaveLength(6);
   });
 
+  it('readCluster labels only the services that belong to a stack', () => {
+    const { services } = readCluster('services: [{name: shop_web, stack: shop}, {name: alone}]');
+
+    expect(services?.map(({ Spec }) => Spec.Labels)).toStrictEqual([{ 'com.docker.stack.namespace': 'shop' }, {}]);
+  });
+
   it('readCluster keeps the images of a snapshot, and refuses a damaged one', () => {
     const read = (image: unknown) => readCluster(JSON.stringify({ snapshot: 1, tasks: [], images: [image] })).images;
 

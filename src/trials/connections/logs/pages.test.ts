@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Random } from '../../../simulation/runtime/random';
 import { findFailingPages, maskPath } from './pages';
 import type { TimedRequest } from './route-requests';
+import { judge } from './testing/judge';
 import type { Visit } from './testing/traffic';
 import { haproxy, judgeTraffic, nginx, route, traefik, upstream } from './testing/traffic';
 
@@ -75,11 +76,29 @@ it("a page isn't sure to fail if it may have recovered in the gap of a busy log"
     status: at < 20 ? 200 : 500,
     time: at * 1_000,
   }));
-  const judge = (wholeFrom: number) =>
+  const findPages = (wholeFrom: number) =>
     findFailingPages(requests as TimedRequest[], { since: 0, wholeFrom, now: 90_000 });
 
-  expect([...judge(30_000), ...judge(60_000)]).toMatchObject([{ isSure: true }, { isSure: false }]);
+  expect([...findPages(30_000), ...findPages(60_000)]).toMatchObject([{ isSure: true }, { isSure: false }]);
 });
+
+it.each([
+  [200, 0],
+  [500, 1],
+])(
+  'a page that failed before the gap of a busy log is named only if it fails after it too (%i)',
+  async (status, count) => {
+    const visitAt = among(checkout, 200, 500);
+    const linesOf = (from: number, length: number, visit: (age: number) => Visit) =>
+      Array.from({ length }, (_, at) => [from - at, traefik(visit(from - at), at)] as const);
+    const latest = linesOf(20, 20, (age) => (status === 500 ? visitAt(age) : ['/', 200]));
+
+    const { outages } = await judge([route], {
+      front: { isCut: true, logs: [latest], earlier: linesOf(300, 260, visitAt) },
+    });
+    expect(outages.size).toBe(count);
+  },
+);
 
 it('a page with too few failures since a change keeps a wait going', async () => {
   const visitAt = (age: number): Visit => (age % 5 === 4 ? ['/checkout', age > 15 ? 200 : 500] : ['/', 200]);

@@ -6,6 +6,8 @@ import { withLogEvidence } from '../evidence';
 
 const now = Date.UTC(2027, 0, 1);
 
+const toLine = ([age, text]: readonly [number, string]) => ({ time: now - age * 1_000, text });
+
 export interface Running {
   /** The log of each task. A line has its age in seconds. A task without a log doesn't answer. */
   readonly logs?: readonly (readonly (readonly [age: number, text: string])[] | undefined)[];
@@ -13,6 +15,8 @@ export interface Running {
   readonly node?: 'up' | 'other' | 'down';
   readonly spec?: Partial<ContainerSpec>;
   readonly isCut?: boolean;
+  /** The lines that a cut log has before its gap. */
+  readonly earlier?: readonly (readonly [age: number, text: string])[];
   readonly firstLine?: string;
   readonly driver?: string;
 }
@@ -35,7 +39,7 @@ export async function judge(
     Endpoint: { VirtualIPs: Name === 'db' ? [{ Addr: '10.0.0.5/24' }] : [] },
   }));
   const tasks = running.flatMap(
-    ([name, { logs = [[]], age = 600, node = 'up', spec, isCut = false, firstLine, driver }]) =>
+    ([name, { logs = [[]], age = 600, node = 'up', spec, isCut = false, earlier, firstLine, driver }]) =>
       logs.map((log, index) => ({
         ID: `${name}.${index + 1}`,
         ServiceID: name,
@@ -48,8 +52,9 @@ export async function judge(
         log: log && {
           isCut,
           start: firstLine ? [{ time: 0, text: firstLine }] : undefined,
-          lines: log.map(([ago, text]) => ({ time: now - ago * 1_000, text })),
+          lines: log.map(toLine),
         },
+        earlierLog: earlier && { isCut, lines: earlier.map(toLine) },
       })),
   );
   const images = [
@@ -64,7 +69,10 @@ export async function judge(
     async (requests) => {
       asked.push([...requests]);
       const wanted = tasks.filter(({ ID }) => requests.some(({ id }) => id === ID));
-      return new Map(wanted.flatMap(({ ID, log }) => (log ? [[ID, log] as const] : [])));
+      const asksPast = requests.some(({ part }) => part === 'start');
+      return new Map(
+        wanted.flatMap(({ ID, log, earlierLog }) => (log ? [[ID, (asksPast && earlierLog) || log] as const] : [])),
+      );
     },
     { searched: searches ? (swarm.services ?? []) : [] },
   );
