@@ -32,14 +32,19 @@ export function editorInputs(
   signal?: AbortSignal,
   onRead?: (path: string) => void,
 ): EditorInputs {
+  const projectDisk = projectDiskOf(near, signal);
+  const read = memoize((path: string) => {
+    onRead?.(path);
+    return readerFor(near)(path);
+  });
+  // The analysis asks for one file after another, and each request takes the editor milliseconds. It gets the errors later.
+  for (const file of sources.flatMap(({ files }) => files)) read(file).catch(() => {});
+
   return {
     sources,
-    projectDisk: projectDiskOf(near, signal),
+    read,
+    projectDisk: { ...projectDisk, stat: memoize(projectDisk.stat), list: memoize(projectDisk.list) },
     unsaved: placeOf(near).scheme === 'file' && vscode.workspace.isTrusted ? unsavedTexts() : undefined,
-    read: memoize((path) => {
-      onRead?.(path);
-      return readerFor(near)(path);
-    }),
     ignore: [...setting('stackFiles.ignore', near)],
     host: timers,
     signal,

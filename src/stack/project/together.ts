@@ -18,7 +18,7 @@ function fullName({ stack, loaded }: NamedStack, section: Section, key: string):
 }
 
 /** Returns the objects that a stack needs or creates. Docker creates no unused network. */
-function listSharedObjects(named: NamedStack, role: 'needs' | 'creates') {
+export function listSharedObjects(named: NamedStack, role: 'needs' | 'creates') {
   const { config } = named.loaded;
   return (['networks', 'secrets', 'configs'] as const).flatMap((section) =>
     (section === 'networks' ? joinedNetworks(config) : Object.keys(config[section]))

@@ -12,7 +12,7 @@ import { listStackPorts } from '../../stack/compose/port-clash';
 import type { ComposeConfig, ComposeService } from '../../stack/compose/types';
 import { shortName } from '../../stack/convert/namespace';
 import type { NamedStack } from '../../stack/project/together';
-import { combinedConfig, sharedObjects } from '../../stack/project/together';
+import { combinedConfig, listSharedObjects, sharedObjects } from '../../stack/project/together';
 import { withBigints } from '../../stack/yaml/values';
 import { findOwnMounts } from '../complete/fitting/fitting-cluster';
 import { traefikServicesOf } from '../complete/repository/traefik-services';
@@ -59,7 +59,6 @@ const wordSeparator = /\\[nrt]|(?<!\btasks)\.[\w.-]*|[^\w-]/;
 /** The tasks and services for which a network of the default size surely has addresses. */
 const roomOfNetwork = 200;
 const webPorts = [':80', ':443'];
-const smallSubnet = /\/(?:2[5-9]|3\d)$/;
 
 const referenceSeparator = /[^\w.-]+/;
 
@@ -107,12 +106,20 @@ export async function readFootprints(stacks: readonly PlanOptions[]): Promise<Fo
   const addresses = services.reduce((sum, { deploy }) => sum + 1 + (deploy?.replicas ?? 1), 0);
   const needed = new Set(stacks.flatMap((stack) => sharedObjects(stack, 'needs')));
 
-  const mayLackAddresses = (stack: PlanOptions) => {
-    const pools = Object.values(stack.loaded.config.networks).flatMap(({ ipam }) => ipam?.config ?? []);
-    const isTight = addresses > roomOfNetwork || pools.some(({ subnet = '' }) => smallSubnet.test(subnet));
-    return isTight && sharedObjects(stack, 'creates').some((object) => needed.has(object));
-  };
+  const mayLackAddresses = (stack: PlanOptions) =>
+    listSharedObjects(stack, 'creates')
+      .filter(({ section, name }) => section === 'networks' && needed.has(`networks ${name}`))
+      .some(({ key }) => addresses > countSureAddresses(stack.loaded.config.networks[key]));
   return Promise.all(stacks.map((stack) => readFootprint(stack, mayLackAddresses(stack))));
+}
+
+const ipv4Prefix = /^[\d.]+\/(\d+)$/;
+
+/** Returns for how many tasks and services a network surely has room. The nodes alone may fill a small one. */
+function countSureAddresses(network: ComposeConfig['networks'][string] | undefined): number {
+  const prefixes = network?.ipam?.config?.flatMap(({ subnet = '' }) => ipv4Prefix.exec(subnet)?.[1] ?? []) ?? [];
+  const spareBits = 24 - Number(prefixes[0] ?? 24);
+  return spareBits < 0 ? 0 : roomOfNetwork * 2 ** spareBits;
 }
 
 async function readFootprint(options: PlanOptions, mayLackAddresses: boolean): Promise<Footprint> {

@@ -7,6 +7,7 @@ import { findInfluences } from './influence';
 const one = (name: string, body = '', rest = '') => `services: {${name}: {image: acme/app, ${body}}}\n${rest}`;
 const joins = 'networks: {default: {external: true, name: edge}}';
 const pool = (subnet: string, more = '') => `networks: {default: {${more} ipam: {config: [{subnet: ${subnet}}]}}}`;
+const crowd = (replicas: number) => one('db', `deploy: {replicas: ${replicas}}`, joins);
 const route = (rule: string) => `deploy: {labels: ["traefik.http.routers.r.rule=${rule}"]}`;
 
 it.each<[string, boolean, string, string]>([
@@ -26,6 +27,10 @@ it.each<[string, boolean, string, string]>([
   ['another subnet', false, one('web', '', pool('10.1.0.0/24')), one('db', '', pool('10.2.0.0/24'))],
   ['a place in its small subnet', true, one('web', '', pool('10.1.0.0/28', 'name: edge,')), one('db', '', joins)],
   ['no place in its small subnet', false, one('web', '', pool('10.1.0.0/28')), one('db')],
+  ['199 tasks in its network', true, one('web', '', 'networks: {default: {name: edge}}'), crowd(198)],
+  ['198 tasks in its network', false, one('web', '', 'networks: {default: {name: edge}}'), crowd(197)],
+  ['many tasks in its large subnet', false, one('web', '', pool('10.1.0.0/23', 'name: edge,')), crowd(397)],
+  ['too many tasks for that subnet', true, one('web', '', pool('10.1.0.0/23', 'name: edge,')), crowd(398)],
   ['a tunnel', true, one('web'), 'services: {door: {image: cloudflare/cloudflared}}'],
   ['the port of HTTPS', true, one('web'), one('db', 'ports: ["443:1"]')],
   ['a call to its proxy', true, `services: {web: {image: traefik}}\n${joins}`, one('db', 'command: get web', joins)],
