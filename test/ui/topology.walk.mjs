@@ -121,8 +121,6 @@ async function changeSwarm(workbench, step) {
     await workbench.notificationButton('swarm-2 is paused', 'Undo');
     await workbench.notification('Undone: Pause swarm-2');
     await workbench.clearNotifications();
-    // Going back in time may close the details.
-    if (await frame.locator('#details').isHidden()) await choose('swarm-2', 'Node');
     await shows('#details-facts dd', 'Active');
   });
 }

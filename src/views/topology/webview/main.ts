@@ -145,6 +145,16 @@ function chooseObject(key: number, open: boolean, on: number): void {
 let openDetails = false;
 /** True after a click on a box. The service's page then replaces the details pane, where there is such a page. */
 let prefersPage = false;
+/** The object that was selected before the swarm was opened again, as after an *Undo*. */
+let formerSelection = 0;
+
+function restoreSelection(): void {
+  const key = formerSelection;
+  formerSelection = 0;
+  if (key === 0 || canvas.showing.selected !== 0 || prefersPage) return;
+
+  choose(key, false);
+}
 
 function indexServices(): void {
   const services = [...graph.services.values()].filter(({ key }) => !graph.isContainer(key));
@@ -316,6 +326,7 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       loaded = false;
       details = undefined;
       path = undefined;
+      formerSelection = canvas.showing.selected || formerSelection;
       Object.assign(canvas.showing, { selected: 0, hovered: 0, finder: undefined, path: undefined });
       canvas.motion.clear();
       applyStrings(data.strings);
@@ -369,6 +380,7 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       else if (!data.more) {
         loaded = true;
         activity.begin();
+        restoreSelection();
         updateTables();
       }
       canvas.refresh();
