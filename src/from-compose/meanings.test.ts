@@ -51,7 +51,10 @@ it.each([
   ['restart: "no"', 'none'],
   ['depends_on: [db]', 'on-failure'],
   ['restart: "no", depends_on: [db]', 'on-failure'],
-  ['restart: "no", ports: ["1:1"]', 'none'],
+  ['restart: "no", ports: ["1:1"]', undefined],
+  ['restart: "no", labels: [traefik.enable=true]', undefined],
+  ['restart: "no", labels: [traefik.enable=false]', 'none'],
+  ['restart: "no", expose: [1]', 'none'],
   ['restart: always, depends_on: [db]', undefined],
   ['ports: ["1:1"]', undefined],
 ])('{%s} gets the restart policy %s', async (body, condition) => {

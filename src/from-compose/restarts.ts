@@ -1,6 +1,7 @@
 // Compose starts services in order and leaves them stopped. A swarm starts all at once, and starts them again and again.
 import { tryParseDuration } from '../formats/duration';
 import { say } from '../formats/message';
+import { disablesTraefik, readTraefikPairs } from '../formats/proxies/traefik/labels';
 import { imageFacts } from '../simulation/daemon/images/facts';
 import { isRouteLabel } from '../stack/fixes/labels';
 import { toItems } from '../stack/fixes/yaml/editor';
@@ -79,20 +80,22 @@ function makeJob(draft: Draft, name: string): void {
 }
 
 function isServer(draft: Draft, name: string, service: YamlMap, { isNeeded }: Role): boolean {
-  if (draft.called.has(name)) return true;
+  if (draft.called.has(name) || hasVisitors(service)) return true;
 
   // An author who wrote "restart" may mean a migration, so one sign alone doesn't overrule that.
   const hasSigns = looksLikeServer(draft, service);
   return service.restart === undefined ? isNeeded || hasSigns : isNeeded && hasSigns;
 }
 
-function looksLikeServer(
-  draft: Draft,
-  { image, command, entrypoint, ports, expose, labels, scale, deploy }: YamlMap,
-): boolean {
-  const hasRoute = readPairs(labels, []).some(({ key }) => isRouteLabel(key));
+function hasVisitors({ ports, labels }: YamlMap): boolean {
+  const routing = readPairs(labels, []).filter(({ key }) => isRouteLabel(key));
+  const hasRoute = routing.length > 0 && !readTraefikPairs(routing).some(disablesTraefik);
+  return hasRoute || toItems(ports).length > 0;
+}
+
+function looksLikeServer(draft: Draft, { image, command, entrypoint, expose, scale, deploy }: YamlMap): boolean {
   const isScaled = scale !== undefined || (isMap(deploy) && (deploy.replicas ?? deploy.mode) !== undefined);
-  if (toItems(ports).length > 0 || toItems(expose).length > 0 || hasRoute || isScaled) return true;
+  if (toItems(expose).length > 0 || isScaled) return true;
 
   // A database's image also runs its clients.
   const facts = imageFacts(draft.resolve(image));
