@@ -57,10 +57,12 @@ it('a failed lookup is blamed on the name only if no service has it', () => {
   const app = serviceOf('app');
   const store = serviceOf('store');
 
-  function judge(holder: Holder) {
+  const withDns = (DNSConfig: object) => serviceOf('app', { task: { ContainerSpec: { Image: 'app:2', DNSConfig } } });
+
+  function judge(holder: Holder, client = app) {
     const symptom: LocatedSymptom = {
       answer: 'unresolved',
-      client: app,
+      client,
       holder,
       target: 'store',
       isGuess: false,
@@ -76,4 +78,6 @@ it('a failed lookup is blamed on the name only if no service has it', () => {
   expect(judge({ kind: 'loopback' })).toBe('ruled-out');
   expect(judge({ kind: 'nobody' })).toHaveProperty('confirmed');
   expect(judge({ kind: 'outside' })).toHaveProperty('undecided');
+  for (const settings of [{ Nameservers: ['192.0.2.53'] }, { Search: ['corp.test'] }])
+    expect(judge({ kind: 'nobody' }, withDns(settings))).toHaveProperty('undecided');
 });

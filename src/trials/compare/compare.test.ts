@@ -212,3 +212,16 @@ it('a variant is compared with its own override', async () => {
   const result = await compare(before, {});
   expect(result).toMatchObject({ planned: [], olderCount: 1 });
 });
+
+it.each([
+  ['volumes: ["/srv/more:/etc/nginx/more"]', [expect.stringContaining('the routes of shop_web are unknown')]],
+  ['volumes: []', []],
+])('an edit of a proxy’s settings counts as checked only if its routes are known (%s)', async (mount, unchecked) => {
+  const configs = 'configs: [{source: site, target: /etc/nginx/conf.d/default.conf}]';
+  const files = (version: number) =>
+    shop(`${web('ports: ["80:80"]', configs, mount)}configs: {site: {name: site${version}, file: site.conf}}`, {
+      'shop/site.conf': `server { listen 80; return 20${version}; }`,
+    });
+
+  expect(await compare(files(0), files(1))).toMatchObject({ unchecked });
+});

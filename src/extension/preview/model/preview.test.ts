@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { english } from '../../../formats/message';
 import { checkStacks } from '../../../rules/check/check';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { loadStack } from '../../../stack';
@@ -47,6 +48,16 @@ describe("the preview's trial", () => {
   it('a connection fails without its network, and works with it', async () => {
     expect(results(await previewOf({ 'shop.yml': shop('front') }))).toEqual(['cache fails shop.yml:4']);
     expect(results(await previewOf({ 'shop.yml': shop('front, back') }))).toEqual(['cache works shop.yml:4']);
+  });
+
+  it('the underline of a crashing service quotes its last words', async () => {
+    const services =
+      'services: {mail: {image: alpine, command: [sh, -c, "echo no $$(echo liam | rev) server; exit 3"]}}';
+    const { problems } = await previewOf({ 'shop.yml': services });
+
+    expect(problems.map(({ message }) => english(message))).toEqual([
+      expect.stringMatching(/keeps crashing.*no mail server/),
+    ]);
   });
 
   it('its boxes have their networks, and are marked as planned', async () => {

@@ -29,6 +29,20 @@ describe('an error that the proxy gives itself', () => {
     expect(text).not.toContain('no table');
   });
 
+  it.each([
+    [true, 'front'],
+    [false, 'db'],
+  ])('blames only a change of the service that answered (the proxy: %s)', async (isOwn, changed) => {
+    const updated = { updated: 101 };
+    const { outages } = await judgeTraffic(since(500, isOwn), {
+      routes: [{ ...route, service: 'web' }],
+      db: updated,
+      front: updated,
+    });
+
+    expect([...outages.values()]).toMatchObject([{ changed: [changed] }]);
+  });
+
   it.each<[string, boolean, Format]>([
     ['the server has answered', false, traefik],
     ['the log never names a server', true, edited(traefik, 'http://10.0.0.5:80', '-')],
@@ -114,4 +128,11 @@ describe('a log of an outage is read, or listed as not checked', () => {
   ])("the proxy's own message is no request: %s", async (line) => {
     expect((await judgeTraffic(since(500), { format: () => line })).text).toBe('');
   });
+});
+
+it('a route whose address has a hidden part keeps no other route from being judged', async () => {
+  const hidden = { ...upstream, host: 'web', routeID: 'blog', url: 'http://blog.test:(hidden)/' };
+  const { sites } = await judgeTraffic(since(500), { format: caddyAt('shop.test'), routes: [upstream, hidden] });
+
+  expect(sites).toEqual(['shop.test is down']);
 });

@@ -8,10 +8,21 @@ const now = Date.UTC(2027, 0, 1);
 
 const toLine = ([age, text]: readonly [number, string]) => ({ time: now - age * 1_000, text });
 
+function describeUpdate(Name: string, age: number) {
+  const time = new Date(now - age * 1_000).toISOString();
+  return {
+    UpdatedAt: time,
+    UpdateStatus: { State: 'completed', StartedAt: time, CompletedAt: time },
+    PreviousSpec: { Name, TaskTemplate: { ContainerSpec: { Image: 'acme/app:old' } } },
+  };
+}
+
 export interface Running {
   /** The log of each task. A line has its age in seconds. A task without a log doesn't answer. */
   readonly logs?: readonly (readonly (readonly [age: number, text: string])[] | undefined)[];
   readonly age?: number;
+  /** The seconds since the service was updated from another image. */
+  readonly updated?: number;
   readonly node?: 'up' | 'other' | 'down';
   readonly spec?: Partial<ContainerSpec>;
   readonly isCut?: boolean;
@@ -28,9 +39,10 @@ export async function judge(
   { searches = false } = {},
 ) {
   const running = Object.entries<Running>({ web: {}, db: {}, ...given });
-  const services = running.map(([Name, { spec, logs }]) => ({
+  const services = running.map(([Name, { spec, logs, updated }]) => ({
     ID: Name,
     CreatedAt: new Date(0).toISOString(),
+    ...(updated !== undefined && describeUpdate(Name, updated)),
     Spec: {
       Name,
       Mode: { Replicated: { Replicas: logs?.length ?? 1 } },
