@@ -123,6 +123,17 @@ describe('a route', () => {
   ])('isn’t kept by an assumed Traefik if the real one loses %s', async (_, more) => {
     expect(await codesOf(served(), served(more))).not.toEqual([]);
   });
+
+  it.each([
+    site(['edge'], { 'traefik.http.services.web.loadbalancer.server.port': '81' }),
+    site(['lonely'], { 'traefik.swarm.network': 'edge' }),
+    { ...site(['edge']), command: ['sh', '-c', 'exit 3'] },
+  ])('that didn’t arrive before isn’t lost with its proxy’s provider (%#)', async (web) => {
+    const withoutProvider = traefik({ command: ['--entrypoints.web.address=:80'] });
+
+    const stops = await codesOf(stack({ traefik: traefik(), web }), stack({ traefik: withoutProvider, web }));
+    expect(stops).not.toContain('lost-server:shop_web');
+  });
 });
 
 describe('a file', () => {
