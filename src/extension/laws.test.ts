@@ -8,7 +8,7 @@ import { openWindow, wait, waitForNotices } from './testing/editor-window';
 import type { Notice } from './testing/fake-editor';
 import { editor } from './testing/fake-editor';
 import type { Choose, Work } from './testing/learner';
-import { chooseAction, readWork, serviceNames } from './testing/learner';
+import { chooseAction, countPausedUpdates, readWork, serviceNames } from './testing/learner';
 
 vi.mock('vscode', () => import('./testing/fake-editor'));
 vi.mock('../client/background/open', () => import('./testing/in-thread'));
@@ -24,8 +24,10 @@ const [firstSeed = 1, lastSeed = firstSeed] = (process.env.LEARNER_SEEDS ?? '1-3
 const storesMidRequest = 605;
 /** With this seed, *Undo* runs while the clock is paused and the manager boots. */
 const undoesWhileBooting = 1043;
+/** With this seed, an update that changes no setting ends the pause of an earlier one. */
+const resumesUpdate = 2324;
 const chosen = Array.from({ length: lastSeed - firstSeed + 1 }, (_, index) => firstSeed + index);
-const seeds = process.env.LEARNER_SEEDS ? chosen : [...chosen, storesMidRequest, undoesWhileBooting];
+const seeds = process.env.LEARNER_SEEDS ? chosen : [...chosen, storesMidRequest, undoesWhileBooting, resumesUpdate];
 
 /** A state that the learner has reached, and the one before its change. */
 interface Reached {
@@ -103,12 +105,14 @@ class Learner {
       this.#window.app.model.clock?.paused === true,
       this.#window.app.model.connection.outage !== undefined,
     );
+    const pauses = countPausedUpdates(await this.#window.cluster());
     const notices = await this.#perform(title, () => run(this.#window));
     const work = await this.#read();
 
     const kept = Object.keys(before.work.services).filter((name) => name !== removes);
     expect(Object.keys(work.services), 'LAW: only a removal makes work vanish').toEqual(expect.arrayContaining(kept));
-    if (!isDeepStrictEqual(work, before.work)) return this.#record({ work, before }, notices);
+    const hasResumed = countPausedUpdates(await this.#window.cluster()) < pauses;
+    if (hasResumed || !isDeepStrictEqual(work, before.work)) return this.#record({ work, before }, notices);
 
     // The progress of an earlier change may end during this step.
     const claims = notices.filter(
@@ -252,8 +256,9 @@ class Learner {
       law,
     ).toEqual(nodes);
     expect(offered, law).toEqual({ services: services.length > 0 ? services : 'none', nodes });
+    // A failing service has no count while all its tasks run.
     for (const { label, description } of listed('services'))
-      expect(description, law).toContain(`/${work.services[label]?.replicas}`);
+      expect(description, law).toMatch(new RegExp(`/${work.services[label]?.replicas}\\b|^update paused$`));
     for (const { label, context } of listed('nodes')) expect(context, law).toContain(` ${work.nodes[label]} `);
   }
 

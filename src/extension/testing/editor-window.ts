@@ -1,4 +1,5 @@
 // A window with the extension's features in the fake editor, on fake timers.
+import { createHook } from 'node:async_hooks';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -26,7 +27,18 @@ const { setImmediate: turn } = globalThis;
 const tick = 250;
 const longestCommand = 120_000;
 
+/** Node's list of active resources lacks the reads and writes of whole files. */
+const fileRequests = new Set<number>();
+const endRequest = (id: number) => void fileRequests.delete(id);
+createHook({
+  trackPromises: false,
+  init: (id, type) => void (type === 'FSREQCALLBACK' && fileRequests.add(id)),
+  before: endRequest,
+  destroy: endRequest,
+}).enable();
+
 const isBusy = (): boolean =>
+  fileRequests.size > 0 ||
   process.getActiveResourcesInfo().some((name) => /^(FSReq|FileHandle|CloseReq|Immediate)/.test(name));
 
 /** Waits for the disk and for the simulation's slices, so that a seed's steps don't depend on the machine's speed. */

@@ -30,6 +30,12 @@ export function readWork({ engines, faults }: Cluster): Work {
   };
 }
 
+/** The swarm pauses an update by itself, so a pause is no part of the work. But to end one is a change. */
+export const countPausedUpdates = ({ engines }: Cluster): number =>
+  (engines[0]?.membership?.swarm.store.list('service') ?? []).filter(({ UpdateStatus }) =>
+    UpdateStatus?.State.endsWith('paused'),
+  ).length;
+
 export type Choose = <T>(choices: readonly T[]) => T;
 
 export interface Action {

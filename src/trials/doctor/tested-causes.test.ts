@@ -61,10 +61,10 @@ it('lets a probe rule out only what it has tested', async () => {
 });
 
 it.each([
-  ['swarm-3', 'lost', 'stays apart'],
+  ['swarm-3', 'small', 'stays apart'],
   ['swarm-2', 'unknown', 'stays apart'],
-  ['swarm-2', 'lost', 'joins it'],
-] as const)('if the probe’s way to %s is %s, a logged error %s', async (node, cell, expected) => {
+  ['swarm-2', 'small', 'joins it'],
+] as const)('if the probe’s result for %s is %s, a logged error %s', async (node, cell, expected) => {
   const { report } = await examineFaults(await buildFaultySwarm('data-port-closed', 0));
   const [logged] = report.problems.filter(({ suspects }) => suspects?.length);
   const cells = [
