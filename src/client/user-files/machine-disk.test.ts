@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { FileSystem } from '../../simulation/unix/files/file-system';
 import { MachineDisk, withMachineDisk } from './machine-disk';
 
-/** The shell may change the real files in /work. `notices` has the other paths that the user would be told about. */
+/** The shell may change the real files in /shop. `notices` has the other paths that the user would be told about. */
 function openDisk() {
   const real = Object.assign(new FileSystem(), {
     rename(from: string, to: string) {
@@ -10,9 +10,9 @@ function openDisk() {
       real.remove(from);
     },
   });
-  for (const path of ['/work/own', '/notes/outer', '/dev/null', '/dev/zero']) real.write(path, 'real');
+  for (const path of ['/shop/own', '/notes/outer', '/dev/null', '/dev/zero']) real.write(path, 'real');
   const notices: string[] = [];
-  const kept = { has: (path: string) => !path.startsWith('/work/'), changes: (path: string) => notices.push(path) };
+  const kept = { has: (path: string) => !path.startsWith('/shop/'), changes: (path: string) => notices.push(path) };
   const options = { kept, changed: new Map(), removed: new Set<string>(), isSimulated: () => false };
   const files = withMachineDisk(real, new MachineDisk(real), () => true, options);
 
@@ -22,9 +22,9 @@ function openDisk() {
 
 it('a write outside the folder stays in the simulation, and gets a notice unless it goes to a sink', () => {
   const { files, notices, readBoth } = openDisk();
-  for (const path of ['/work/own', '/notes/outer', '/dev/null', '/dev/zero']) files.write(path, 'new');
+  for (const path of ['/shop/own', '/notes/outer', '/dev/null', '/dev/zero']) files.write(path, 'new');
 
-  expect(readBoth('/work/own')).toEqual({ real: 'new', seen: 'new' });
+  expect(readBoth('/shop/own')).toEqual({ real: 'new', seen: 'new' });
   expect(readBoth('/notes/outer')).toEqual({ real: 'real', seen: 'new' });
   expect(notices).toEqual(['/notes/outer']);
 });
@@ -38,9 +38,9 @@ it('a removal outside the folder keeps the real file, and gets a notice only if 
 });
 
 it.each([
-  ['/work/own', '/work/moved', undefined, 'real'],
-  ['/notes/outer', '/work/moved', 'real', 'real'],
-  ['/work/own', '/notes/moved', 'real', undefined],
+  ['/shop/own', '/shop/moved', undefined, 'real'],
+  ['/notes/outer', '/shop/moved', 'real', 'real'],
+  ['/shop/own', '/notes/moved', 'real', undefined],
 ])('a move from %s to %s changes only real files inside the folder, and loses none', (from, to, left, arrived) => {
   const { files, readBoth } = openDisk();
   files.rename?.(from, to);
