@@ -10,6 +10,7 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { measure } from './measure-program';
 import type { Result } from './result';
+import { compareSizes } from './result';
 import { front, shop } from './shops';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'commands-'));
@@ -65,11 +66,5 @@ export default async function bench(): Promise<Result[]> {
   const small = await measureCommands(9);
   const large = await measureCommands(99);
 
-  return [...large].map(([name, value]) => ({
-    name: `${name}, 100 stacks`,
-    value,
-    unit: 's',
-    anchor: '10 stacks',
-    anchorValue: small.get(name),
-  }));
+  return compareSizes(small, large);
 }

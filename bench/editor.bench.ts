@@ -9,6 +9,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parse, stringify } from 'yaml';
 import type { Result } from './result';
+import { compareSizes } from './result';
 import { front, shop } from './shops';
 
 /** The walks' driver has no types. */
@@ -159,11 +160,5 @@ export default async function bench(): Promise<Result[]> {
   const small = await measureViews(10);
   const large = await measureViews(100);
 
-  return [...large].map(([name, value]) => ({
-    name: `${name}, 100 stacks`,
-    value,
-    unit: 's',
-    anchor: '10 stacks',
-    anchorValue: small.get(name),
-  }));
+  return compareSizes(small, large);
 }

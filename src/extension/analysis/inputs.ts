@@ -37,7 +37,7 @@ export function editorInputs(
     onRead?.(path);
     return readerFor(near)(path);
   });
-  // The analysis asks for one file after another, and each request takes the editor milliseconds. It gets the errors later.
+  // The editor takes milliseconds for each read, so all reads start now. The analysis gets a file's error when it asks.
   for (const file of sources.flatMap(({ files }) => files)) read(file).catch(() => {});
 
   return {

@@ -30,7 +30,7 @@ export function readWork({ engines, faults }: Cluster): Work {
   };
 }
 
-/** The swarm pauses an update by itself, so a pause is no part of the work. But to end one is a change. */
+/** `readWork` ignores paused updates, because the swarm pauses them by itself. This count shows when a user resumes one. */
 export const countPausedUpdates = ({ engines }: Cluster): number =>
   (engines[0]?.membership?.swarm.store.list('service') ?? []).filter(({ UpdateStatus }) =>
     UpdateStatus?.State.endsWith('paused'),

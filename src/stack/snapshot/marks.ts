@@ -27,8 +27,8 @@ export function contradictsMark(shown: string, text: string): boolean {
 }
 
 /**
- * Returns the first two bytes of a config's fingerprint, or undefined if it names a credential. With the whole hash,
- * a reader who knows the rest of the file could test guesses of its password.
+ * Returns the first two bytes of a config's fingerprint, or undefined if the config contains a credential.
+ * With the whole hash, a reader who knows the rest of the file could test guesses of its password.
  */
 export function markConfig(bytes: Uint8Array): string | undefined {
   const hasCredential = credentialsIn(contentOf(bytes), emptyCredentialContext, false).length > 0;
