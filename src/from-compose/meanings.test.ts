@@ -57,6 +57,8 @@ it.each([
   ['restart: "no", expose: [1]', 'none'],
   ['restart: always, depends_on: [db]', undefined],
   ['ports: ["1:1"]', undefined],
+  ['scale: 2', undefined],
+  ['deploy: {replicas: 2}', undefined],
 ])('{%s} gets the restart policy %s', async (body, condition) => {
   const { services } = await convert(stack({ web: body, db: '' }, '', ''));
   expect(services.web.deploy?.restart_policy?.condition).toBe(condition);
