@@ -112,7 +112,8 @@ export async function sh(args: readonly string[], place: ShellIo = here): Promis
     const rule = isSharedFolder(place.cwd)
       ? "The shell changes real files only if it starts in a project's folder"
       : `The shell changes real files only in ${shownPath(place.cwd)}, and never in .git`;
-    if (!hasWarned) say(`# ${file}: the real one stays as it is, and ${wanted.machine} has the change. ${rule}\n`);
+    const holder = world.simulated ? wanted.machine : 'only this shell';
+    if (!hasWarned) say(`# ${file}: the real one stays as it is, and ${holder} has the change. ${rule}\n`);
     hasWarned = true;
   };
   const hostname = await world.hostname();

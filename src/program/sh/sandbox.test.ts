@@ -302,6 +302,43 @@ it('no kind of change reaches a real path outside the folder or in .git, and the
   fs.rmSync(own, { recursive: true });
 });
 
+it('on a real engine, a change outside the folder or in .git fails, and one inside it is real', async () => {
+  const host = `tcp://127.0.0.1:${((await engine(0, '')).address() as AddressInfo).port}`;
+  const own = path.join(home, 'project');
+  for (const name of ['.git/hooks', '../outside']) fs.mkdirSync(path.join(own, name), { recursive: true });
+  for (const name of ['mine', '.git/hooks/old', '../outside/old', '../old', '../../old'])
+    fs.writeFileSync(path.join(own, name), 'old\n');
+  fs.symlinkSync('../outside', path.join(own, 'out'));
+
+  const ofAny = ['echo x > @', 'echo x >> @', 'cp mine @', 'ln -sf mine @', 'echo x | tee @', 'mv mine @', 'touch @'];
+  const ofOld = ['rm @', 'mv @ taken', 'chmod 600 @', 'sed -i s/o/x/ @'];
+  const ofNew = ['mkdir -p @/a', 'tar cf @ mine'];
+  const fill = (changes: string[], file: string) => changes.map((change) => change.replaceAll('@', file));
+  const lines = ['~/', '../outside/', '.git/hooks/', 'out/'].flatMap((place) => [
+    ...fill([...ofAny, ...ofOld], `${place}old`),
+    ...fill([...ofAny, ...ofNew], `${place}new`),
+  ]);
+  lines.push(...fill([...ofAny, ...ofOld], `${folder}/old`), `mv mine ${folder}/new`, 'rm -r .git');
+  const script = `#!/bin/bash\n${lines.map((line) => `(${line}) &> /dev/null && echo '${line}'`).join('\n')}; true`;
+  const before = picture(folder);
+
+  expect((await runScript(own, script, '--host', host)).out).toBe('');
+  expect((await runScript(own, 'echo x > ~/new', '--host', host)).err).toContain('only in its own folder');
+  expect((await runScript(home, 'echo x > .bash_profile', '--host', host)).status).toBe(1);
+  expect(picture(folder)).toEqual(before);
+
+  // New temporary files and Docker's settings last as long as the shell.
+  const steps = `set -e; d=$(mktemp -d -p ${folder}); echo x > $d/a; echo y >> $d/a; mv $d/a $d/b; cp $d/b $d/c; ls $d
+    docker context create two --docker host=${host} &> /dev/null; docker context ls -q; docker context rm -f prod
+    echo z > /dev/null; mv $d/b made; rm -r $d; test ! -e $d; echo z >> made`;
+  const { out, err } = await runScript(own, steps, '--host', host);
+  expect([out, err]).toEqual(['b\nc\ndefault\nprod\ntwo\nprod\n', expect.stringContaining('only this shell has')]);
+  expect(fs.readFileSync(path.join(own, 'made'), 'utf8')).toBe('x\ny\nz\n');
+  const isElsewhere = (entry: string) => !entry.startsWith(own);
+  expect(picture(folder).filter(isElsewhere)).toEqual(before.filter(isElsewhere));
+  fs.rmSync(own, { recursive: true });
+});
+
 it('docker cp refuses an archive from the engine whose paths lead outside the target folder', async () => {
   const entry = { mode: 0o755, time: 0, data: new Uint8Array() };
   const top = { ...entry, name: 'd', kind: 'folder' } as const;

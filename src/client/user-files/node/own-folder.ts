@@ -1,4 +1,4 @@
-// Draws the line around the real files that a shell may change while it talks to a simulation.
+// Draws the line around the real files that a shell may change.
 import { isAtOrBelow } from '../../../formats/paths';
 import { withoutLinks } from '../../../simulation/unix/files/paths';
 import type { FileAction } from '../machine-disk';

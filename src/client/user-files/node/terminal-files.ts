@@ -15,6 +15,7 @@ import { withBufferedAppends } from './buffered-appends';
 import { disk, shownPath } from './disk';
 import { withVirtualTimes } from './file-times';
 import { limitToFolder } from './own-folder';
+import { confineRealFiles } from './real-files';
 import { belongsToPackage, isInstalled, systemPath, withFirstUser, withHidden, withLinuxFolders } from './real-system';
 import type { WriteBack } from './write-back';
 
@@ -30,9 +31,11 @@ export interface TerminalFilesOptions {
   readonly settings?: string;
   /** Folders that count as the user's, whatever their owner. */
   readonly folders: readonly string[];
-  /** The only folder whose real files change in a simulation. Undefined if `guarded` changes no real file anyway. */
+  /** The only folder whose real files change. Undefined if `guarded` changes no real file anyway. */
   readonly ownFolder: string | undefined;
-  /** Called for a path of the user that changes only on the simulated machine. */
+  /** A folder of Docker's settings that isn't the user's, and so may change on a real swarm too. */
+  readonly ownSettings?: string | undefined;
+  /** Called for a path of the user that changes only on the simulated machine, or in the shell's memory. */
   readonly keeps?: (path: string) => void;
   readonly machine: string;
   /** Returns the `WriteBack` that writes containers' changes to the real files. */
@@ -66,7 +69,7 @@ export function isUserPath(path: string, folders: readonly string[]): boolean {
 
 /**
  * Returns the host's files for a terminal, with separate Docker settings in a simulation. Writes outside its own
- * folder reach only the simulated machine.
+ * folder reach only the simulated machine. On a real swarm, they fail.
  */
 export function terminalFiles({
   env,
@@ -75,6 +78,7 @@ export function terminalFiles({
   settings,
   folders,
   ownFolder,
+  ownSettings,
   keeps = () => {},
   machine,
   writeBack,
@@ -141,10 +145,16 @@ export function terminalFiles({
       (path) => isInstalled(path, shown) || (isPrivate && isOwn(path) && !/^\/(?:dev\/.*|tmp)?$/.test(path)),
     ),
   });
+  const maySet = ownSettings === undefined ? undefined : limitToFolder(ownSettings);
+  const confined = confineRealFiles(real, {
+    mayChange: (path, action) => (mayChange?.(path, action) ?? false) || (maySet?.(path, action) ?? false),
+    staysInMemory: (path) => isSetting(path) || isScratch(path),
+    keeps,
+  });
   return {
     files: {
-      ...eitherFiles(isReal, real, simulated),
-      farBytes: (path) => (isReal() && !disk.denies?.(path, 4) ? disk.farBytes?.(path) : undefined),
+      ...eitherFiles(isReal, confined, simulated),
+      farBytes: (path) => (isReal() && !disk.denies?.(path, 4) ? confined.farBytes?.(path) : undefined),
       denies: (path, bit) =>
         ((isReal() ? disk : guarded).denies?.(path, bit) ?? false) &&
         (isReal() || (isOwn(path) && (bit !== 2 || isProtected(path)))),

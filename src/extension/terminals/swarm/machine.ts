@@ -22,7 +22,7 @@ export interface TerminalMachine extends ShellMachine {
   place(): string;
   /**
    * Ends the current group of file changes that *Restore Files…* can undo. Returns a notice if existing files were
-   * changed, and one if a change has stayed in the simulation.
+   * changed, and one if a change hasn't reached the disk.
    */
   endRun(): readonly string[];
 }
@@ -59,6 +59,7 @@ export async function machineFor(app: App, node: string, folder?: string, real?:
     env,
     folders: [cwd, '/tmp'],
     ownFolder: cwd,
+    ownSettings: env.DOCKER_CONFIG,
     keeps: (file) => {
       keptFile ??= file;
     },
@@ -89,10 +90,15 @@ export async function machineFor(app: App, node: string, folder?: string, real?:
         );
       if (keptFile !== undefined)
         notices.push(
-          t(
-            '{0} has changed only in the simulation. The terminal changes real files only in the project folder in which it started, and never in .git.',
-            keptFile,
-          ),
+          real
+            ? t(
+                '{0} has changed only in this terminal. It changes real files only in the project folder in which it started, and never in .git.',
+                keptFile,
+              )
+            : t(
+                '{0} has changed only in the simulation. The terminal changes real files only in the project folder in which it started, and never in .git.',
+                keptFile,
+              ),
         );
 
       keptFile = undefined;
