@@ -22,12 +22,12 @@ async function exportWith(...options: string[]) {
   return { text: fs.readFileSync(file, 'utf8'), mode: fs.statSync(file).mode & 0o777, said: said.mock.calls.join() };
 }
 
-it('export keeps a digest, and names the variables that stand for credentials', async () => {
+it('export keeps a digest, and names the variables whose values a snapshot lacks', async () => {
   const { text, said } = await exportWith();
 
   expect(text).toMatch(/\$\{HIDDEN_1:\?\}.*A: \$\{A:\?\}/s);
   expect(text).toContain(Image);
-  expect(said).toContain('Set A, HIDDEN_1 before');
+  expect(said).toContain('Set HIDDEN_1 before');
 });
 
 it('export --show-values writes the credentials, into a file with mode 600', async () => {

@@ -1,7 +1,11 @@
+import { statSync } from 'node:fs';
 import { escapeCiCommands } from '../formats/one-line';
+import { quoteIfNeeded } from '../formats/words';
 import { stackLabel } from '../stack';
 import type { ClusterView } from '../stack/checks';
+import type { ExportedFile } from '../stack/export/export-stack';
 import { exportFile } from '../stack/export/export-stack';
+import { formatVariables } from '../stack/export/variables-file';
 import { readCluster } from '../stack/snapshot/read-swarm';
 import { clusterOf } from './chosen-cluster';
 import { printHelp } from './options/help';
@@ -18,23 +22,50 @@ export async function exportCommand(args: readonly string[]): Promise<number> {
   try {
     const cluster = (await clusterOf(values)) ?? (await withSwarm({}, readCluster));
     const stack = chosenStack(cluster, positionals);
-    const { text, lost, variables } = exportFile(cluster, stack, values['show-values']);
+    const { text, lost, variables } = exportFile(cluster, stack, values['show-values'] ? (view) => view : undefined);
+
+    const saved = await saveVariables(variables, output);
     if (output === undefined || output === '-') process.stdout.write(text);
     else await writeAtomically(output, text, 0o600);
+
     for (const { service, member } of lost)
       printError(escapeCiCommands(`${service}: a stack file can't express ${member}`));
-    if (variables.length > 0)
-      printError(
-        escapeCiCommands(
-          `values that may be credentials are variables in the file. Set ${variables.join(', ')} before you deploy it${values.cluster === undefined ? ', or export it with --show-values' : ''}`,
-        ),
-      );
+    for (const notice of describeVariables(variables, saved)) printError(escapeCiCommands(notice));
     return 0;
   } catch (error) {
     if (isUsageError(error)) throw error;
     printError((error as Error).message);
     return 2;
   }
+}
+
+type Variables = ExportedFile['variables'];
+
+/** Writes the known values beside a stack file, and returns the name of their file. A pipe or a device gets none. */
+async function saveVariables(variables: Variables, output = '-'): Promise<string | undefined> {
+  const text = formatVariables(variables);
+  if (text === '' || output === '-' || statSync(output, { throwIfNoEntry: false })?.isFile() === false)
+    return undefined;
+
+  const file = `${output}.env`;
+  await writeAtomically(file, text, 0o600);
+  return file;
+}
+
+function describeVariables(variables: Variables, saved: string | undefined): string[] {
+  const unset = [...variables].filter(([, value]) => saved === undefined || value === undefined);
+  const canSave = unset.some(([, value]) => value !== undefined);
+
+  const notices = [];
+  if (saved !== undefined)
+    notices.push(
+      `${saved} has the values that may be private, so keep it out of Git. Deploy with --variables ${quoteIfNeeded(saved)}`,
+    );
+  if (unset.length > 0)
+    notices.push(
+      `values that may be private are variables in the file. Set ${unset.map(([name]) => name).join(', ')} before you deploy it${canSave ? ', or export it with -o FILE, which saves them too' : ''}`,
+    );
+  return notices;
 }
 
 /**

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { withoutCredentials } from '../../formats/credentials';
 import { exportFile } from '../../stack/export/export-stack';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
@@ -33,7 +34,7 @@ export class RunningStacks implements vscode.TextDocumentContentProvider {
     await this.app.start();
     const { objects } = this.app.model;
     const cluster = { services: objects.services.values(), networks: objects.networks.values() };
-    const { text, lost } = exportFile(cluster, stack);
+    const { text, lost } = exportFile(cluster, stack, withoutCredentials);
 
     const notes = [
       t('These are the running services, with their credentials hidden.'),

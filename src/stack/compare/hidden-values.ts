@@ -1,23 +1,9 @@
 import { hiddenValue } from '../../formats/credentials';
-import { contradictsMark, hiddenPart } from '../snapshot/marks';
-
-/** A snapshot puts quotes around the hidden parts of a script. */
-const wildcard = new RegExp(`'?${hiddenPart.source}'?`);
+import { contradictsMark, findHiddenParts } from '../snapshot/marks';
 
 /** True if `text` matches a snapshot's value, treating the hidden parts as wildcards. */
-function matchesMasked(shown: string, text: string): boolean {
-  if (contradictsMark(shown, text)) return false;
-
-  const parts = shown.split(wildcard);
-  const last = parts.pop()!;
-  let at = 0;
-  for (const part of parts) {
-    const found = text.indexOf(part, at);
-    if (found < 0) return false;
-    at = found + part.length;
-  }
-  return text.startsWith(parts[0]!) && text.slice(at).endsWith(last);
-}
+const matchesMasked = (shown: string, text: string): boolean =>
+  !contradictsMark(shown, text) && findHiddenParts(shown, text) !== undefined;
 
 /**
  * Replaces the values that a snapshot hides in `stored` with matching values of `wanted`, assuming that they are equal.

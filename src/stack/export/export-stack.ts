@@ -1,5 +1,4 @@
 import type { Mount, NetworkResource, Service, ServiceSpec } from '../../api';
-import { withoutCredentials } from '../../formats/credentials';
 import type { ClusterView } from '../checks';
 import { comparable, withoutFalseDifferences } from '../compare/comparable';
 import { differingMembers } from '../compare/differing-members';
@@ -9,9 +8,10 @@ import { withoutUndefined } from '../convert/container';
 import { scopedName, shortName, stackLabel } from '../convert/namespace';
 import { defaultNetwork } from '../convert/objects';
 import { wantedSpec } from '../convert/wanted-spec';
+import { keepReadTexts } from '../snapshot/kept-fields';
 import { nonEmptyObject } from './compose-deploy';
 import { composeService } from './compose-service';
-import { mapStrings, numberCredentials, withVariables } from './variables';
+import { HiddenParts, mapStrings, withVariables } from './variables';
 
 export interface ExportedStack {
   readonly config: ComposeConfig;
@@ -21,8 +21,8 @@ export interface ExportedStack {
 
 export interface ExportedFile extends Pick<ExportedStack, 'lost'> {
   readonly text: string;
-  /** The variables that stand for hidden values. */
-  readonly variables: readonly string[];
+  /** The variables that stand for hidden values. One that a snapshot has hidden has no value. */
+  readonly variables: ReadonlyMap<string, string | undefined>;
 }
 
 type Writable<T> = Record<string, T>;
@@ -111,11 +111,22 @@ export function exportStack(cluster: ClusterView, stack: string): ExportedStack 
   return { config: omitDefaults(config), lost };
 }
 
-/** Writes the file that a user gets. Its images keep their digests, and its credentials become required variables. */
-export function exportFile(cluster: ClusterView, stack: string, showValues = false): ExportedFile {
+/**
+ * Writes the file that a user gets. Its images keep their digests. Whatever `hide` takes out becomes a required variable,
+ * and by default that is all that a snapshot hides.
+ */
+export function exportFile(
+  cluster: ClusterView,
+  stack: string,
+  hide = (objects: ClusterView) => keepAsSnapshot(objects, cluster),
+): ExportedFile {
   const services = cluster.services?.filter(({ Spec }) => (Spec.Labels?.[stackLabel] ?? '') === stack) ?? [];
-  const objects = { services, networks: cluster.networks ?? [] };
-  const shown = showValues ? objects : withoutCredentials(objects, numberCredentials());
+  const objects = {
+    services: services.map((service) => ({ ...service, PreviousSpec: undefined })),
+    networks: cluster.networks ?? [],
+  };
+  const parts = new HiddenParts();
+  const shown = parts.number(objects, hide(objects));
   const { config, lost } = exportStack({ ...cluster, ...shown }, stack);
 
   const pinned = { ...config.services };
@@ -126,7 +137,13 @@ export function exportFile(cluster: ClusterView, stack: string, showValues = fal
   }
 
   const written = withVariables(escapeDollars({ ...config, services: pinned }));
-  return { text: printConfig(written.config), variables: written.variables, lost };
+  const variables = new Map([...written.variables].map(([name, placeholder]) => [name, parts.valueFor(placeholder)]));
+  return { text: printConfig(written.config), variables, lost };
+}
+
+/** A snapshot keeps the names of all objects of its swarm, so those follow the exported ones. */
+function keepAsSnapshot({ services = [] }: ClusterView, cluster: ClusterView): ClusterView {
+  return keepReadTexts({ ...cluster, tasks: [], services: [...services, ...(cluster.services ?? [])] });
 }
 
 const alphabetically = (a: Service, b: Service) => (a.Spec.Name < b.Spec.Name ? -1 : 1);

@@ -1,21 +1,40 @@
 // Turns the hidden values of an exported stack into required variables.
-import type { Hide } from '../../formats/credentials';
 import { hiddenValue } from '../../formats/credentials';
 import type { ComposeConfig } from '../compose/types';
-import { hiddenPart } from '../snapshot/marks';
+import { findHiddenParts, hiddenPart } from '../snapshot/marks';
+import { mapHiddenTexts } from '../snapshot/paired-texts';
 
 const numbered = /\(hidden\)\uE000\d+\uE000/;
 const placeholders = new RegExp(`${numbered.source}|${hiddenPart.source}`, 'g');
 
-/** Hides credentials so that equal ones can still be told from different ones. */
-export function numberCredentials(): Hide {
-  const numbers = new Map<string, number>();
+/** Gives each hidden part a number, so that equal ones can be told from different ones, and keeps their values. */
+export class HiddenParts {
+  readonly #placeholders = new Map<string, string>();
+  readonly #values = new Map<string, string>();
 
-  return (credential) => {
-    if (credential.includes(hiddenValue)) return hiddenValue;
-    if (!numbers.has(credential)) numbers.set(credential, numbers.size);
-    return `${hiddenValue}\uE000${numbers.get(credential)}\uE000`;
-  };
+  /** Copies data, with a placeholder for each part that `shown` hides. */
+  number<Data>(data: Data, shown: unknown): Data {
+    return mapHiddenTexts(data, shown, (text, kept, key) => {
+      if (text.includes(hiddenValue)) return kept;
+
+      const name = key === 'Env' ? text.slice(0, text.indexOf('=') + 1) : '';
+      const { open, hidden } = findHiddenParts(kept, text) ?? { open: [name, ''], hidden: [text.slice(name.length)] };
+      return open.map((part, index) => part + this.#placeholderFor(hidden[index])).join('');
+    });
+  }
+
+  valueFor(placeholder: string): string | undefined {
+    return this.#values.get(placeholder);
+  }
+
+  #placeholderFor(value = ''): string {
+    if (value === '') return '';
+
+    const placeholder = this.#placeholders.get(value) ?? `${hiddenValue}\uE000${this.#values.size}\uE000`;
+    this.#placeholders.set(value, placeholder);
+    this.#values.set(placeholder, value);
+    return placeholder;
+  }
 }
 
 export function mapStrings<T>(value: T, change: (text: string) => string): T {
@@ -26,10 +45,23 @@ export function mapStrings<T>(value: T, change: (text: string) => string): T {
 }
 
 /** A shell sets these itself, so Docker would fill in a wrong value instead of asking. */
-const ofShell = ['PATH', 'HOME', 'PWD', 'OLDPWD', 'USER', 'USERNAME', 'LOGNAME', 'HOSTNAME', 'SHELL', 'LANG', 'TERM'];
+const ofShell = [
+  'PATH',
+  'HOME',
+  'PWD',
+  'OLDPWD',
+  'USER',
+  'USERNAME',
+  'LOGNAME',
+  'HOSTNAME',
+  'SHELL',
+  'LANG',
+  'TERM',
+  'TZ',
+];
 
-/** A variable's value gets that variable's name. Different values never share a name. */
-export function withVariables(config: ComposeConfig): { config: ComposeConfig; variables: string[] } {
+/** A variable's value gets that variable's name. Different values never share one. `variables` has their placeholders. */
+export function withVariables(config: ComposeConfig): { config: ComposeConfig; variables: Map<string, string> } {
   const values = new Map<string, string>();
   const names = new Map<string, string>();
 
@@ -44,7 +76,7 @@ export function withVariables(config: ComposeConfig): { config: ComposeConfig; v
   }
 
   const nameVariable = ([key, value]: [string, string | null]) => {
-    if (value === null || value === '' || value.replace(placeholders, '') !== '') return [key, value];
+    if (value === null || value.match(placeholders)?.[0] !== value) return [key, value];
     return [key, `\${${nameValue(value, key.replace(/\W/g, '_').replace(/^\d/, '_$&'))}:?}`];
   };
   const services = Object.entries(config.services).map(([key, service]) => {
@@ -59,5 +91,5 @@ export function withVariables(config: ComposeConfig): { config: ComposeConfig; v
     return `\${${names.get(part) ?? nameValue(value, 'HIDDEN', `HIDDEN_${++count}`)}:?}`;
   };
   const named = { ...config, services: Object.fromEntries(services) };
-  return { config: mapStrings(named, (text) => text.replace(placeholders, namePart)), variables: [...values.keys()] };
+  return { config: mapStrings(named, (text) => text.replace(placeholders, namePart)), variables: values };
 }

@@ -20,6 +20,30 @@ export const addMark = (shown: string, text: string): string =>
 
 export const withoutMarks = (shown: string): string => shown.replace(new RegExp(hiddenPart, 'g'), hiddenValue);
 
+/** A snapshot puts quotes around the hidden parts of a script. */
+const wildcard = new RegExp(`'?${hiddenPart.source}'?`);
+
+/**
+ * Splits a text into the parts that `shown` has, and those that it hides between them. Returns undefined if the text
+ * doesn't fit.
+ */
+export function findHiddenParts(shown: string, text: string): { open: string[]; hidden: string[] } | undefined {
+  const open = shown.split(wildcard);
+  const [first = '', ...others] = open;
+  if (others.length === 0 || !text.startsWith(first)) return undefined;
+
+  const hidden: string[] = [];
+  let at = first.length;
+  for (const [index, part] of others.entries()) {
+    const found = index < others.length - 1 ? text.indexOf(part, at) : text.length - part.length;
+    if (found < at || !text.startsWith(part, found)) return undefined;
+
+    hidden.push(text.slice(at, found));
+    at = found + part.length;
+  }
+  return { open, hidden };
+}
+
 /** True if `shown` was surely made from another text. */
 export function contradictsMark(shown: string, text: string): boolean {
   const [found] = mark.exec(shown) ?? [];
