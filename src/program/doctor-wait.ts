@@ -1,10 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Service } from '../api';
 import type { SwarmProblem } from '../diagnosis';
+import { withoutPrivateData } from '../diagnosis/passed-on';
 import type { WatchedService } from '../diagnosis/wait';
 import { isCrash } from '../diagnosis/wait';
 import type { Message } from '../formats/message';
 import { english } from '../formats/message';
 import { escapeCiCommands, oneLine } from '../formats/one-line';
+import { withTimeout } from '../observation/requests';
 import { shortList } from '../observation/swarm-problem';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
@@ -13,33 +16,57 @@ import type { StackWaitOptions, WaitLimits } from '../trials/doctor/wait';
 import { progressOf, waitForStack } from '../trials/doctor/wait';
 import { watchSites } from './doctor-sites';
 import { paletteOf } from './palette';
+import type { OutputValues } from './passed-on';
+import { isPassedOn } from './passed-on';
 import type { SwarmLocation } from './real-swarm';
 import { withSwarm } from './real-swarm';
 
-/** Runs `swarmscope doctor --wait`, and prints its progress to stderr. */
+/** In milliseconds. */
+const listTimeout = 5_000;
+
+/** Runs `swarmscope doctor --wait`, and prints its progress to stderr. The report has only what stdout may show. */
 export function waitWithProgress(
-  place: SwarmLocation,
+  values: SwarmLocation & OutputValues,
   stack: string,
   limits: WaitLimits & Pick<StackWaitOptions, 'excuses' | 'before' | 'reading'>,
   urls: readonly URL[],
 ): Promise<Examination> {
   const began = performance.now();
   const seconds = () => `${Math.round((performance.now() - began) / 1_000)}s`;
-  const progress = process.stderr.isTTY ? statusLine(seconds) : changeLog(seconds);
+  const showProgress = process.stderr.isTTY ? statusLine(seconds) : changeLog(seconds);
   const clock = { now: () => performance.now(), sleep };
   const print = (line: string) =>
     process.stderr.write((process.stderr.isTTY ? '\r\x1b[K' : '') + escapeCiCommands(`${line}\n`));
+
+  // A text may quote any version of a service that the wait has seen.
+  const versions = new Map<string, Service>();
+  const remember = (services: readonly Service[] = []) => {
+    for (const service of services) versions.set(`${service.ID} ${service.Version.Index}`, service);
+  };
+  const toShown = <Result>(result: Result, isPublic: boolean) =>
+    isPublic ? withoutPrivateData(result, { services: [...versions.values()] }) : result;
+  const isProgressPassedOn = isPassedOn({ ...values, format: 'text' }, process.stderr);
+
   const hint = (text: Message) => print(oneLine(english(text)));
-  const crash = ({ message, evidence }: SwarmProblem) => {
+  const progress = (look: PollResult) => {
+    if (!('text' in look)) remember(look.map(({ service }) => service));
+    showProgress(look);
+  };
+  const crash = (problem: SwarmProblem) => {
+    const { message, evidence } = toShown(problem, isProgressPassedOn);
     print(`${seconds().padStart(5)}  ${paletteOf(process.stderr).bad('✗')} ${oneLine(english(message))}`);
     for (const fact of evidence) print(`         ${oneLine(english(fact))}`);
   };
 
   useShellLibrary();
   const siteWatch = urls.length > 0 ? watchSites(urls) : undefined;
-  return withSwarm(place, (client) =>
-    waitForStack(client, stack, { ...limits, clock, progress, hint, crash, host: nodeTimers, siteWatch }),
-  ).finally(() => siteWatch?.stop());
+  return withSwarm(values, async (client) => {
+    remember(limits.before?.services);
+    remember(await withTimeout(listTimeout, () => client.services.list()).catch(() => undefined));
+
+    const options = { ...limits, clock, progress, hint, crash, host: nodeTimers, siteWatch };
+    return toShown(await waitForStack(client, stack, options), isPassedOn(values));
+  }).finally(() => siteWatch?.stop());
 }
 
 type PollResult = readonly WatchedService[] | Message;

@@ -129,21 +129,6 @@ describe('swarmscope doctor', () => {
     expect(out).toMatch(/ db:\n.*volumes:.*\/data/s);
   });
 
-  it('only the text, or --show-values, quotes a whole log line', async () => {
-    const Command = ['sh', '-c', 'echo "error: no order of $(echo anaJ | rev) Novak"; exit 1'];
-    await client.services.create({ Name: 'app', TaskTemplate: { ContainerSpec: { Image: 'alpine', Command } } });
-    await client.lab.step({ milliseconds: 40_000 });
-    const quotes = async (...args: string[]) => {
-      out = '';
-      await doctor(['--host', host, ...args]);
-      return out.includes('Jana Novak');
-    };
-
-    expect([await quotes(), await quotes('--format', 'json', '--show-values')]).toEqual([true, true]);
-    expect([await quotes('--format', 'json'), await quotes('--format', 'markdown')]).toEqual([false, false]);
-    expect(out).toMatch(/Log: \(not quoted; run: docker service logs \w{12}\)/);
-  });
-
   it('doctor --wait waits for a stack and prints a line for each change', async () => {
     const Labels = { 'com.docker.stack.namespace': 'shop' };
     await client.services.create({ Name: 'shop_web', Labels, TaskTemplate: { ContainerSpec: { Image: 'nginx' } } });

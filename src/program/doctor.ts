@@ -6,7 +6,7 @@ import { parseSiteUrl } from './doctor-sites';
 import { Progress } from './plans/progress';
 import '../imitations/guests/install';
 import type { Observation } from '../diagnosis';
-import { withoutLogLines } from '../diagnosis/log-lines';
+import { withoutPrivateData } from '../diagnosis/passed-on';
 import { announcementOf, planProbe, probe } from '../diagnosis/probe/probe';
 import { LeftBehind } from '../diagnosis/probe/temporary';
 import type { Message } from '../formats/message';
@@ -50,6 +50,7 @@ import { printHelp } from './options/help';
 import type { OptionValues } from './options/read';
 import { readCommandLine } from './options/read';
 import { lineWidth, paletteOf } from './palette';
+import { isPassedOn } from './passed-on';
 import { withSwarm, withWritableSwarm } from './real-swarm';
 import { isUsageError, printError, UsageError } from './usage';
 
@@ -103,7 +104,7 @@ export async function doctor(args: readonly string[]): Promise<number> {
     if (!whole) return 130;
 
     const judged = judgeSwarm(await markIgnored(whole, ignored), gate, stack);
-    process.stdout.write(print(values.format === 'text' || values['show-values'] ? judged : withoutLogLines(judged)));
+    process.stdout.write(print(judged));
     for (const text of idleAcceptances(judged.judgements, gate.accept))
       printError(`--accept ${text} matches no problem`);
     return judged.status;
@@ -134,6 +135,9 @@ async function wait(
 const whileTrying = <Result>(work: () => Promise<Result>) => new Progress(1).during(work, 'Trying the connections…');
 
 async function examine(values: Values, stack: string | undefined): Promise<Examination | undefined> {
+  const toShown = (report: Examination | undefined, swarm: ClusterView) =>
+    isPassedOn(values) ? withoutPrivateData(report, swarm) : report;
+
   useShellLibrary();
   if (values.cluster !== undefined) {
     const cluster = (await clusterOf(values))!;
@@ -144,7 +148,7 @@ async function examine(values: Values, stack: string | undefined): Promise<Exami
     );
     const problems = await withTriedRepairs({ problems: found.problems, cluster, host: nodeTimers });
     const report = await markSilenced({ ...found, problems }, await readProjectSilences(stack, cluster));
-    return values['what-if'] ? addWhatIf(report, async () => cluster, stack) : report;
+    return toShown(values['what-if'] ? await addWhatIf(report, async () => cluster, stack) : report, cluster);
   }
   const { swarm, diagnosis } = await withSwarm(values, async (client) => {
     const read = await readForReport(client, { stack });
@@ -158,7 +162,7 @@ async function examine(values: Values, stack: string | undefined): Promise<Exami
 
   let report = await markSilenced(diagnosis, await readProjectSilences(stack, swarm));
   if (values['what-if']) report = await addWhatIf(report, () => withSwarm(values, readCluster), stack);
-  return values.probe ? addProbe(report, swarm, values) : report;
+  return toShown(values.probe ? await addProbe(report, swarm, values) : report, swarm);
 }
 
 async function addWhatIf(

@@ -5,18 +5,21 @@ import type { QuotedOutput } from '../formats/credentials/private-texts';
 import { withoutPrivateTexts } from '../formats/credentials/private-texts';
 import { decodeTextFile } from '../formats/text';
 import type { Files } from '../simulation/unix/files';
-import type { LoadedStack } from '../stack';
+import type { ClusterView } from '../stack/checks';
 import { repositoryOf, staysInRepository } from '../stack/project/disk';
 import type { Project } from '../stack/project/types';
+import type { StackWithVariables } from '../stack/snapshot/private-values';
+import type { OutputValues } from './passed-on';
+import { isPassedOn } from './passed-on';
 import { projectDisk, shownPath } from './project';
 import { stackFiles } from './stack-files';
 import { printError } from './usage';
 
 export interface ReadStacks {
-  readonly stacks: readonly { readonly loaded: LoadedStack; readonly stack?: string | undefined }[];
+  readonly stacks: readonly StackWithVariables[];
   readonly project?: Project | undefined;
-  /** Other data that the reader may see, such as the swarm's objects. */
-  readonly known?: unknown;
+  /** The swarm. A text that it has is no secret of an outside file. */
+  readonly known?: ClusterView | undefined;
 }
 
 /** Reads the files that stack files name, and afterwards hides those from outside the repository in the result. */
@@ -28,7 +31,7 @@ export class OutsideFiles {
 
   /** `reachesProxyFiles` tells whether a trial gives the stacks a proxy's files from a real manager. */
   constructor(
-    private readonly showsValues = false,
+    private readonly values: OutputValues = {},
     private readonly reachesProxyFiles: (stacks: ReadStacks['stacks']) => boolean = () => false,
   ) {}
 
@@ -49,10 +52,21 @@ export class OutsideFiles {
 
   readonly onOutput = (quoted: QuotedOutput): void => void this.#outputs.set(quoted.sentence, quoted);
 
-  /** Returns a result without quotes from outside files, and tells the user if it has hidden any. */
-  async hiddenIn<Result>(result: Result, { stacks, project, known }: ReadStacks): Promise<Result> {
-    const outside = this.showsValues ? [] : await this.#outside(stacks, project);
-    const hasProxyFiles = !this.showsValues && this.reachesProxyFiles(stacks);
+  /** Returns what the output may show of a result: nothing of outside files, and no private value if it is passed on. */
+  async hiddenIn<Result>(result: Result, read: ReadStacks): Promise<Result> {
+    if (this.values['show-values']) return result;
+
+    const shown = await this.#hideOutsideTexts(result, read);
+    if (!isPassedOn(this.values)) return shown;
+
+    const { withoutPrivateValues } = await import('../stack/snapshot/private-values');
+    return withoutPrivateValues(shown, { swarm: read.known, stacks: read.stacks });
+  }
+
+  /** Tells the user if it has hidden any. */
+  async #hideOutsideTexts<Result>(result: Result, { stacks, project, known }: ReadStacks): Promise<Result> {
+    const outside = await this.#outside(stacks, project);
+    const hasProxyFiles = this.reachesProxyFiles(stacks);
     const [first] = outside;
     if (first === undefined && !hasProxyFiles) return result;
 

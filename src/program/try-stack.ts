@@ -62,7 +62,7 @@ export async function readRequest({ stacks, shownPath, isForDocker }: OpenedArgu
   const profile = engineOf(values);
   const env = variablesOf(values);
   const cluster = await clusterOf(withProjectCluster(values, stacks[0]?.project), readClusterForTrial);
-  const outside = new OutsideFiles(values['show-values'], (read) => reachesProxyFiles(cluster, read));
+  const outside = new OutsideFiles(values, (read) => reachesProxyFiles(cluster, read));
   const { disk, onOutput } = outside;
 
   const request: RequestWithTrial = {

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import type { Observation } from '../../diagnosis';
 import { readObservation } from '../../diagnosis';
-import { withoutLogLines } from '../../diagnosis/log-lines';
+import { withoutPrivateData } from '../../diagnosis/passed-on';
 import type { ProbeResult } from '../../diagnosis/probe/probe';
 import { announcementOf, planProbe, probe, probeableNetworks } from '../../diagnosis/probe/probe';
 import { LeftBehind } from '../../diagnosis/probe/temporary';
@@ -141,7 +141,7 @@ export class DoctorTab implements Tab {
         return (
           results &&
           vscode.commands.executeCommand(remedyCommand, {
-            copy: reportMarkdown(reportOfSwarm(judgeSwarm(withoutLogLines(this.#report!)))),
+            copy: reportMarkdown(reportOfSwarm(judgeSwarm(withoutPrivateData(this.#report!, results.swarm)))),
           })
         );
     }

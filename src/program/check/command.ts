@@ -61,7 +61,7 @@ async function checkPaths(values: Values, positionals: readonly string[]): Promi
   for (const error of errors) printError(error);
   if (opened.stacks.length === 0 && errors.length > 0) return 2;
 
-  const outside = new OutsideFiles(values['show-values']);
+  const outside = new OutsideFiles(values);
   const files = machineFiles(variablesOf(values), { read: outside.read, shownPath });
   const settings = { files, cluster: await clusterOf(values), engine, ignore, gate: readGate(values) };
   const remarks = values.format === 'text' ? process.stdout : process.stderr;

@@ -1,7 +1,7 @@
 // Gets the connections of stack files as `plan` does, and those of a running swarm as `doctor` does.
 
 import { defaultProfile } from '../../api';
-import { withoutLogLines } from '../../diagnosis/log-lines';
+import { withoutPrivateData } from '../../diagnosis/passed-on';
 import { english } from '../../formats/message';
 import type { ReadLogs } from '../../observation/logs';
 import { LogReader } from '../../observation/logs';
@@ -20,6 +20,7 @@ import { clusterOf } from '../chosen-cluster';
 import { readProjectSilences } from '../doctor-project';
 import { openForTrial } from '../open';
 import type { OptionValues } from '../options/read';
+import { isPassedOn } from '../passed-on';
 import { skippedFiles, swarmSentences } from '../plans/basis';
 import { Progress } from '../plans/progress';
 import { leftOutText } from '../project';
@@ -96,7 +97,7 @@ export async function connectionsOfSwarm(
   const readLogs: ReadLogs = (requests) => withSwarm(values, (client) => new LogReader(client).readAll(requests));
   const options = { cluster, stack, host: nodeTimers, profile: engineOf(values), readLogs };
   const found = await new Progress(1).during(() => connectionsIn(options), 'Trying the connections…');
-  const { tried, failure } = values.format === 'text' || values['show-values'] ? found : withoutLogLines(found);
+  const { tried, failure } = isPassedOn(values) ? withoutPrivateData(found, cluster) : found;
   if (failure) throw new Error(`not checked: ${english(failure)}`);
 
   const hasFailure = tried.some(({ result }) => result === 'fails');

@@ -142,7 +142,6 @@ class FieldFilter {
 }
 
 /** The rule for credentials goes first, because a password may look like a port, a path or a service's name. */
-export function keepReadTexts<View extends ClusterView>(view: View): View {
-  const shown = withoutCredentials(view);
+export function keepReadTexts<View extends ClusterView>(view: View, shown = withoutCredentials(view)): View {
   return new FieldFilter(shown).copy(shown) as View;
 }
