@@ -10,7 +10,7 @@ import { english } from '../formats/message';
 import { bytesOf } from '../formats/octets';
 import { oneLineIn } from '../formats/one-line';
 import { uncheckedProblem } from '../rules/unchecked/unchecked-change';
-import { doubtEditedFile, doubtEdits } from '../rules/unchecked/uncompared-edits';
+import { describeUnseenEdits, doubtEditedFile } from '../rules/unchecked/uncompared-edits';
 import type { OpenedProject, OpenedStack } from '../stack/project/open';
 import type { AnalysisRequest } from '../trials/analysis/analysis';
 import { readSettings } from '../trials/analysis/settings';
@@ -67,12 +67,14 @@ export async function analyseUncommitted(
   });
   if (revision instanceof NoRevisionError) return undefined;
   if (revision instanceof RevisionError)
-    return { stacks: [], doubts: judge([doubtEdits(revision.reason)], { gate: request.gate }) };
+    return { stacks: [], doubts: judge([describeUnseenEdits(revision.reason)], { gate: request.gate }) };
   if (revision.files.size + revision.unread.size === 0) return undefined;
 
   const { stacks, difference } = await compareWithRevision(revision, opened, request, values, outside);
   const unchecked = difference.files.filter(isUnchecked).filter((file) => file.isDeployed && !file.isInQuestion);
-  const doubts = judge(unchecked.map(doubtEditedFile), { gate: request.gate });
+  const ofGit = new Set([...revision.unread.values()].map(({ reason }) => reason));
+  const problems = unchecked.map((file) => (ofGit.has(file.reason) ? uncheckedProblem(file) : doubtEditedFile(file)));
+  const doubts = judge(problems, { gate: request.gate });
   return { stacks, doubts, commit: stacks.length > 0 ? revision.commit : undefined };
 }
 

@@ -3,6 +3,7 @@ import { mapTexts } from '../formats/one-line';
 import type { Gate } from '../problems/gate';
 import { stops } from '../problems/judgement';
 import { refusalProblem } from '../rules/syntax/refused';
+import { uncheckedChange } from '../rules/unchecked/unchecked-change';
 import { stackLabel } from '../stack/convert/namespace';
 import type { OpenedProject } from '../stack/project/open';
 import { isUnchecked } from '../trials/compare/account';
@@ -170,11 +171,11 @@ const unreadableStatus = (values: Values): number => (values['detailed-exitcode'
 
 /** Prints why the gate stops the plans, and returns the exit status. */
 function passGate(plans: readonly JudgedPlan[], { values, gate, difference }: Call): number {
-  const judgements = plans.flatMap((plan) => plan.judgements);
-  const unchecked = difference?.unchecked ?? [];
-  for (const message of gateMessages([...judgements, ...unchecked], gate)) printError(message);
+  const judgements = [...plans.flatMap((plan) => plan.judgements), ...(difference?.unchecked ?? [])];
+  for (const message of gateMessages(judgements, gate)) printError(message);
 
-  if (judgements.some(stops)) return 1;
-  if (unchecked.some(stops)) return unreadableStatus(values);
+  const stopping = judgements.filter(stops);
+  if (stopping.some(({ code }) => code !== uncheckedChange.code)) return 1;
+  if (stopping.length > 0) return unreadableStatus(values);
   return values['detailed-exitcode'] && plans.some(hasChanges) ? 2 : 0;
 }

@@ -46,14 +46,26 @@ describe('harm stops by default', () => {
     expect((await run(plan, [])).out).toContain('also tried on a swarm that runs HEAD');
   });
 
-  it('a plain plan doubts the edits that Git can’t show', async () => {
+  it('a plain plan doesn’t pass the edits that Git can’t show', async () => {
     const { run } = makeChange({ 'shop/stack.yml': database('rows') }, { 'shop/stack.yml': database('tables') });
     vi.stubEnv('PATH', '/no/programs');
     onTestFinished(() => void vi.unstubAllEnvs());
 
     const { status, out } = await run(plan, ['shop/stack.yml']);
-    expect([status, out]).toEqual([0, expect.stringMatching(/Not checked:.*weren’t compared with HEAD.*needs git/s)]);
-    expect((await run(plan, ['shop/stack.yml', '--fail-on', 'doubt'])).out).toContain('[doubt: unchecked-change');
+    expect([status, out]).toEqual([2, expect.stringMatching(/edits weren’t checked.*with HEAD.*needs git/s)]);
+    expect((await run(plan, [])).status).toBe(2);
+    expect((await run(plan, ['shop/stack.yml', '--accept', 'unchecked-change'])).status).toBe(0);
+  });
+
+  it('a plain plan doesn’t pass an edit whose earlier version Git lacks', async () => {
+    const pointer = `version https://git-lfs.github.com/spec/v1\noid sha256:${'a'.repeat(64)}\nsize 4\n`;
+    const stack = 'services: {web: {image: acme/web:1, configs: [site]}}\nconfigs: {site: {file: site.txt}}';
+    const before = { '.gitattributes': 'site.txt filter=lfs\n', 'stack.yml': stack, 'site.txt': pointer };
+    const { run, git } = makeChange(before, { 'site.txt': 'two' });
+    git('config', 'filter.lfs.smudge', 'git-lfs smudge');
+
+    const { status, out } = await run(plan, ['stack.yml']);
+    expect([status, out]).toEqual([2, expect.stringContaining('site.txt wasn’t checked: Git LFS lacks')]);
   });
 
   it('a plain plan doubts an edit whose earlier version can’t be tried', async () => {

@@ -16,7 +16,7 @@ const breaksSomething = (one: Judgement): boolean => stops(one) || (one.isListed
 
 export interface UncommittedEdits {
   readonly stacks: readonly AnalysedStack[];
-  /** What the comparison couldn't check. A doubt without a stack is about all of them. */
+  /** What the comparison couldn't check. A problem without a stack is about all of them. */
   readonly doubts: readonly Judgement[];
 }
 

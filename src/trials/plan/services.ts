@@ -18,6 +18,8 @@ export interface ServicePlan {
   readonly fields: ServiceChange['fields'];
   /** A reason for replacing tasks that the files don't show. */
   readonly reason?: string;
+  /** True if no change is known, but a snapshot hides one of its values. */
+  readonly isUnknown?: boolean;
 }
 
 /** A service's change as the files or the requests ask for it. Only the trial shows whether it replaces tasks. */

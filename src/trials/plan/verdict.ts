@@ -69,8 +69,10 @@ export function editsSetting({ services = [] }: Plan, { services: names, setting
   return fields.some(({ path }) => path.every((key, index) => (setting[index] ?? key) === key));
 }
 
+/** A value that a snapshot hides may change, so it counts too. */
 export const hasChanges = ({ objects, services = [] }: Plan): boolean =>
-  objects.length > 0 || services.some(({ change }) => change !== 'none' && change !== 'leave');
+  objects.length > 0 ||
+  services.some(({ change, isUnknown }) => isUnknown || (change !== 'none' && change !== 'leave'));
 
 export const losesQuorum = ({ quorum }: Plan): boolean => quorum !== undefined && quorum.after.spare < 0;
 

@@ -35,8 +35,12 @@ export function changesOf({ objects, services = [], isUntried }: Plan, words: Wo
   const changed = services.filter(({ change }) => change !== 'none');
   const rows = [...others.map(objectRow), ...changed.map((service) => serviceRow(service, words))];
 
-  const same = services.filter(({ change }) => change === 'none').map(({ service }) => service);
-  const notes = rows.length === 0 ? ['Nothing changes.'] : [];
+  const unknown = services.filter(({ isUnknown }) => isUnknown).map(({ service }) => service);
+  const same = services
+    .filter(({ change, isUnknown }) => change === 'none' && !isUnknown)
+    .map(({ service }) => service);
+  const notes = rows.length + unknown.length === 0 ? ['Nothing changes.'] : [];
+  if (unknown.length > 0) notes.push(`May change, as the snapshot hides a value: ${shortList(unknown, maxSlots)}.`);
   if (same.length > 0) notes.push(`Unchanged: ${shortList(same, maxSlots)}`);
   return { rows, note: notes.join(' ') || undefined };
 }

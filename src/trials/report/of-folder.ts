@@ -138,11 +138,13 @@ function noteOn(plan: JudgedPlan, isTroubled: boolean): string {
   if (plan.isUntried) return 'not checked';
   if (hasFailure(plan)) return 'would fail';
 
-  const services = groupBy(plan.services ?? [], ({ change }): string => change);
+  const services = groupBy(plan.services ?? [], ({ change, isUnknown }): string => (isUnknown ? 'unknown' : change));
   const counts = Object.entries(changeWords).flatMap(([change, word]) => {
     const count = services.get(change)?.length;
     return count ? counted(count, `${word} service`) : [];
   });
+  if (services.has('unknown')) counts.push('hidden values may change');
+
   return [...(isTroubled ? ['needs attention'] : []), ...counts].join(', ') || 'unchanged';
 }
 

@@ -61,9 +61,15 @@ export function planData(plan: JudgedPlan, words: Words = english) {
     doubts: open.map(({ message }) => words(message)),
     notChecked: open.map((one) => ({ ...toData(one), kind: one.problem.kind === 'limit' ? 'standing' : 'specific' })),
     assumed: assumptions?.map(({ line }) => line),
-    services: services.map(({ service, change }) => {
+    services: services.map(({ service, change, isUnknown }) => {
       const { updates, lowest, capacity } = rollouts.find((one) => one.service === service) ?? {};
-      return { service, change, update: updates?.at(-1)?.state, lowest, running: capacity?.at(-1)?.running };
+      return {
+        service,
+        change: isUnknown ? 'unknown' : change,
+        update: updates?.at(-1)?.state,
+        lowest,
+        running: capacity?.at(-1)?.running,
+      };
     }),
     connections: triedConnections(plan).map((connection) => connectionData(connection, words)),
   };

@@ -35,7 +35,7 @@ import type { Guess } from '../../plan/guesses';
 import { neighbourhood, networksNear } from '../../plan/neighbourhood';
 import type { Plan, PlanOptions } from '../../plan/plan';
 import { emptyFacts } from '../../plan/plan';
-import type { RequestedChange } from '../../plan/services';
+import type { RequestedChange, ServicePlan } from '../../plan/services';
 import { createObjectsOfCircles } from '../change/circles';
 import { EarlierState } from '../change/earlier-state';
 import { runToEnd } from '../change/end';
@@ -235,10 +235,14 @@ function withFileFacts(
   );
   const meantImages = suggestImages(unseen);
 
+  const markUnknown = (one: ServicePlan) =>
+    one.change === 'none' && hiddenValues.has(one.service) ? { ...one, isUnknown: true } : one;
+
   const assumptions = [...(options.assumptions ?? []), ...assumed];
   const plan = {
     ...tried.plan,
     ...(refusal !== undefined && { refusalNotes: adviseOnRefusal(refusal, options).map(wordsFor(options)) }),
+    ...(hiddenValues.size > 0 && { services: tried.plan.services?.map(markUnknown) }),
     assumptions,
     meantImages,
   };
