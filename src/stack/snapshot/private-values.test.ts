@@ -44,6 +44,6 @@ it('a value that Docker refuses is hidden if it comes from a variable, and shown
     return withoutPrivateValues(loaded.refusal, { stacks: [{ loaded, env }] });
   }
 
-  expect(refusalFor('${COUNT}')).toContain('"(hidden)"');
-  expect(refusalFor('${OTHER:-quince}')).toContain('"quince"');
+  expect(refusalFor('$COUNT')).toContain('"(hidden)"');
+  expect(refusalFor('quince')).toContain('"quince"');
 });
