@@ -37,11 +37,16 @@ export interface NodeDescription {
   readonly CSIInfo?: readonly NodeCSIInfo[];
 }
 
-/** Returns true if a node has a network driver. A driver name without a tag also matches `:latest`. */
+/** The type of the plugins that are drivers of secrets. */
+export const secretProvider = 'secretprovider';
+
+/** Returns true if a node has a plugin. A name without a tag also matches `:latest`. */
+export const hasPlugin = (node: NodeDescription | undefined, type: string, name: string): boolean =>
+  node?.Engine?.Plugins?.some(({ Type, Name }) => Type === type && (Name === name || Name === `${name}:latest`)) ??
+  false;
+
 export const hasNetworkDriver = (node: NodeDescription | undefined, driver: string): boolean =>
-  node?.Engine?.Plugins?.some(
-    ({ Type, Name }) => Type === 'Network' && (Name === driver || Name === `${driver}:latest`),
-  ) ?? false;
+  hasPlugin(node, 'Network', driver);
 
 /** A driver of cluster volumes on a node. */
 export interface NodeCSIInfo {

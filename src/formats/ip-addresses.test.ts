@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { addressParseError } from './go-addresses';
-import { isInSubnet, parseIp, parseSubnet } from './ip-addresses';
+import { canonicalIp, isInSubnet, parseIp, parseSubnet } from './ip-addresses';
 
 it('parses exactly the addresses that Go takes, without a zone, and never throws', async () => {
   const piece = fc.constantFrom(
@@ -39,3 +39,14 @@ it.each([
   const subnet = parseSubnet(range);
   expect(subnet && isInSubnet(parseIp(address)!, subnet)).toBe(expected);
 });
+
+it.each([
+  ['192.0.2.1', '192.0.2.1'],
+  ['2001:DB8:0:0:1:0:0:0053', '2001:db8::1:0:0:53'],
+  ['2001:db8:0:1:1:1:1:1', '2001:db8:0:1:1:1:1:1'],
+  ['::ffff:c000:202', '::ffff:192.0.2.2'],
+  ['::192.0.2.2', '::c000:202'],
+  ['FE80::1%Eth0', 'fe80::1%Eth0'],
+  ['192.0.2.01', undefined],
+  ['', undefined],
+])('Go prints the address %j as %j', (text, printed) => expect(canonicalIp(text)).toBe(printed));

@@ -13,6 +13,18 @@ export function parseIp(text: string): IpAddress | undefined {
   return text.includes('%') || addressParseError(text) ? undefined : ipaddr.IPv6.parse(text);
 }
 
+/** Returns an address as Go's `netip` prints it, with its zone, or undefined if the text isn't an address. */
+export function canonicalIp(text: string): string | undefined {
+  if (addressParseError(text)) return undefined;
+  if (!text.includes(':')) return text;
+
+  const [host = '', ...zone] = text.split('%');
+  // ipaddr.js would read `::1.2.3.4` as `::ffff:1.2.3.4`.
+  const address = ipaddr.IPv6.parse(host.replace(/^::(?=\d+\.)/, '0::'));
+  const short = address.isIPv4MappedAddress() ? `::ffff:${address.toIPv4Address()}` : address.toRFC5952String();
+  return [short, ...zone].join('%');
+}
+
 const cidr = /^(.+)\/(\d{1,3})$/;
 
 export function parseSubnet(text: string): Subnet | undefined {

@@ -1,5 +1,7 @@
 import type { ConfigReference, ContainerSpec, HealthConfig, SecretReference } from '../../api';
+import { canonicalIp } from '../../formats/ip-addresses';
 import type { ComposeConfig, ComposeHealthcheck, ComposeService, ComposeUlimit } from '../compose/types';
+import { hasUnknownPart } from '../compose/unknown';
 import { convertMount } from './mounts';
 import { scopedName, withStackLabel } from './namespace';
 
@@ -12,7 +14,6 @@ export function convertContainer(
   configs: readonly ConfigReference[],
 ): ContainerSpec {
   const { add, drop } = capabilities(service.cap_add, service.cap_drop);
-  const dns = service.dns || service.dns_search;
   return withoutUndefined<ContainerSpec>({
     Image: service.image,
     Labels: withStackLabel(stack, service.labels),
@@ -32,9 +33,7 @@ export function convertContainer(
     StopGracePeriod: service.stop_grace_period,
     Healthcheck: service.healthcheck && convertHealthcheck(service.healthcheck),
     Hosts: nonEmptyList(service.extra_hosts?.map((pair) => pair.replace(/^([^:]*):(.*)$/, '$2 $1'))),
-    DNSConfig: dns
-      ? withoutUndefined({ Nameservers: nonEmptyList(service.dns), Search: nonEmptyList(service.dns_search) })
-      : undefined,
+    DNSConfig: convertDns(service),
     Secrets: nonEmptyList(secrets),
     Configs: nonEmptyList(configs),
     Isolation: service.isolation,
@@ -61,8 +60,16 @@ function environment(variables: ComposeService['environment']): string[] {
 }
 
 /** Compares strings like Go: by bytes, which is code point order. */
-function byBytes(a: string, b: string): number {
+export function byBytes(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
+}
+
+/** Like Docker 29, leaves out each name server that isn't an IP address, and sends the others in their shortest form. */
+function convertDns({ dns = [], dns_search: search = [] }: ComposeService): ContainerSpec['DNSConfig'] {
+  if (dns.length + search.length === 0) return undefined;
+
+  const servers = dns.flatMap((server) => (hasUnknownPart(server) ? server : (canonicalIp(server) ?? [])));
+  return withoutUndefined({ Nameservers: nonEmptyList(servers), Search: nonEmptyList(search) });
 }
 
 function convertHealthcheck(check: ComposeHealthcheck): HealthConfig {

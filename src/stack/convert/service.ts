@@ -13,7 +13,7 @@ import type {
 } from '../../api';
 import { parseCpus } from '../../formats/size';
 import type { ComposeConfig, ComposeDeploy, ComposeService, ComposeUpdate } from '../compose/types';
-import { convertContainer, nonEmptyList, withoutUndefined } from './container';
+import { byBytes, convertContainer, nonEmptyList, withoutUndefined } from './container';
 import { imageLabel, scopedName, withStackLabel } from './namespace';
 import { defaultNetwork, networkName } from './objects';
 
@@ -136,11 +136,20 @@ function convertEndpoint({ ports = [] }: ComposeService, mode = ''): EndpointSpe
       PublishMode: port.mode as PortConfig['PublishMode'],
     }),
   );
-  converted.sort((a, b) => (a.PublishedPort ?? 0) - (b.PublishedPort ?? 0));
   return withoutUndefined<EndpointSpec>({
     Mode: (mode.toLowerCase() || undefined) as EndpointSpec['Mode'],
-    Ports: nonEmptyList(converted),
+    Ports: nonEmptyList(converted.sort(comparePorts)),
   });
+}
+
+/** Orders ports as Docker does since 29.3. Earlier versions compare only the published ports. */
+function comparePorts(a: PortConfig, b: PortConfig): number {
+  return (
+    (a.PublishedPort ?? 0) - (b.PublishedPort ?? 0) ||
+    (a.TargetPort ?? 0) - (b.TargetPort ?? 0) ||
+    byBytes(a.Protocol ?? '', b.Protocol ?? '') ||
+    byBytes(a.PublishMode ?? '', b.PublishMode ?? '')
+  );
 }
 
 /** Docker's built-in networks, which don't support aliases. */

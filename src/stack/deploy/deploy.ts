@@ -12,6 +12,7 @@ import { descriptionsFor, withDescription } from './describe';
 import { deployStep, isNotFound, readProblem, StackError } from './errors';
 import { pinImage, withTag } from './image';
 import { removeServices } from './remove';
+import { keepStoredForms } from './stored-forms';
 
 export type ResolveImage = 'always' | 'changed' | 'never';
 
@@ -266,7 +267,7 @@ class Deployment {
         : { spec: withTag(wanted) };
     if (!spec) return service.ID;
     const { Warnings } = await deployStep(`failed to update service ${name}`, () =>
-      this.client.services.update(service.ID, service.Version.Index, spec, {}, auth),
+      this.client.services.update(service.ID, service.Version.Index, keepStoredForms(spec, service.Spec), {}, auth),
     );
     for (const line of [...(Warnings ?? []), ...(warning ? [warning] : [])]) this.host.err(`${line}\n`);
     return service.ID;

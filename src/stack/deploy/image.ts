@@ -1,4 +1,5 @@
-import type { ServiceSpec, TaskSpec } from '../../api';
+import { uniqBy } from 'es-toolkit/array';
+import type { Platform, ServiceSpec, TaskSpec } from '../../api';
 import type { DistributionInspect, EngineClient } from '../../client/engine-client';
 import { familiarName, parseReference } from '../../formats/reference';
 
@@ -43,17 +44,25 @@ export async function pinImage(client: EngineClient, given: ServiceSpec, registr
 
 /** Adds the digest and platforms of a registry's response to a spec. */
 export function withDigest(spec: ServiceSpec, { Descriptor, Platforms }: DistributionInspect): ServiceSpec {
-  const platforms = (Platforms ?? []).map(({ architecture = '', os = '' }) => {
-    // Omit the architecture "arm", which would match no node: nodes report it with a variant, such as armv7l.
-    const Architecture = architecture.toLowerCase() === 'arm' ? '' : architecture;
-    return { ...(Architecture ? { Architecture } : {}), ...(os ? { OS: os } : {}) };
-  });
+  const platforms = realPlatforms(
+    (Platforms ?? []).map(({ architecture = '', os = '' }) => {
+      // Omit the architecture "arm", which would match no node: nodes report it with a variant, such as armv7l.
+      const Architecture = architecture.toLowerCase() === 'arm' ? '' : architecture;
+      return { ...(Architecture ? { Architecture } : {}), ...(os ? { OS: os } : {}) };
+    }),
+  );
   const { ContainerSpec, Placement } = spec.TaskTemplate;
   const image = ContainerSpec!.Image!;
   return withTask(spec, {
     ContainerSpec: { ...ContainerSpec, Image: image.includes('@') ? image : `${image}@${Descriptor.digest}` },
     ...(platforms.length > 0 ? { Placement: { ...Placement, Platforms: platforms } } : {}),
   });
+}
+
+/** Lists each platform once, and leaves out an image's attestations, as Docker does since 29.7. */
+export function realPlatforms(platforms: readonly Platform[]): Platform[] {
+  const real = platforms.filter(({ OS, Architecture }) => OS !== 'unknown' && Architecture !== 'unknown');
+  return uniqBy(real, ({ OS = '', Architecture = '' }) => `${OS}/${Architecture}`);
 }
 
 export function withTag(spec: ServiceSpec): ServiceSpec {

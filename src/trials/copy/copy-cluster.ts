@@ -45,7 +45,8 @@ export async function copyCluster(
   await copyBridges(trial, view);
   for (const { Spec } of view.secrets ?? []) {
     const Data = contents.get(`secrets ${Spec.Name}`) ?? unknownContents;
-    await make(`secret ${Spec.Name}`, () => client.secrets.create({ ...Spec, ...(Spec.Driver ? {} : { Data }) }));
+    // The secret exists, so its driver did too, even if a snapshot doesn't list that plugin.
+    await make(`secret ${Spec.Name}`, () => client.secrets.create({ ...Spec, Driver: undefined, Data }));
   }
   for (const { Spec } of view.configs ?? []) {
     await make(`config ${Spec.Name}`, () =>

@@ -65,13 +65,18 @@ describe('how plan judges the settings of a service', () => {
     [{ ulimits: { nofile: { soft: 65_536, hard: 4_096 } } }, 'rlimit type 7: invalid argument'],
     [{ sysctls: { 'net.core.rmem_max': 1 } }, 'permission denied'],
     [{ hostname: '{{.Node.Hostname}}-{{.Task.Name}}-{{.Task.ID}}' }, 'sethostname: invalid argument'],
-    [{ dns: ['dns.internal'] }, 'bad nameserver address dns.internal'],
     [{ logging: { driver: 'local', options: { 'max-size': 'ten' } } }, 'invalid value for max-size'],
   ])("plan fails a service with %j, and prints the engine's error once", async (service, error) => {
     const found = await plan(web(service), await swarmWith(web()));
     expect([planSucceeds(found), found.failures!.length]).toEqual([false, 1]);
     expect(planText(found).split(error)).toHaveLength(2);
     expect(planText(found)).not.toMatch(/Errors in the stack files|Correct the cause|fix its cause/);
+  });
+
+  it('plan names a DNS server that is no address as a harm, although Docker leaves it out', async () => {
+    const found = await plan(web({ dns: ['dns.internal'] }), await swarmWith(web()));
+    expect(found.failures).toEqual([]);
+    expect(planText(found)).toContain('[harm: bad-name-server');
   });
 
   it('plan lists a new sysctl as unchecked for the nodes on which no task runs with it yet', async () => {

@@ -1,5 +1,5 @@
 import type { Config, ConfigSpec, Driver, Secret, SecretSpec } from '../../../api';
-import { unknownContents } from '../../../api';
+import { hasPlugin, secretProvider, unknownContents } from '../../../api';
 import { goQuote } from '../../../formats/template/literals';
 import { StatusError } from '../status-error';
 import type { Store } from '../store';
@@ -17,10 +17,13 @@ const maxConfigSize = 1_024_000;
  */
 export function createSecret(context: ControlAPIContext, Spec: SecretSpec, id?: string): Secret {
   validateObjectName(Spec.Name);
-  if (Spec.Driver) checkDriver(Spec.Driver);
+  if (Spec.Driver) checkDriver(context.store, Spec.Driver);
   else checkSize('secret', Spec.Data, maxSecretSize);
+
+  // No plugin runs in the simulation, so the value that it would give is unknown.
+  const stored = Spec.Driver ? { ...Spec, Data: unknownContents } : Spec;
   return writeTransaction(context, Spec.Name, (tx) =>
-    tx.create('secret', { ID: id ?? context.random.newObjectId('secret'), Spec }),
+    tx.create('secret', { ID: id ?? context.random.newObjectId('secret'), Spec: stored }),
   );
 }
 
@@ -65,10 +68,13 @@ export function removeConfig(context: ControlAPIContext, id: string): void {
   writeTransaction(context, id, (tx) => tx.remove('config', id));
 }
 
-/** Always throws, because the simulation has no secret driver plugins. */
-function checkDriver({ Name }: Driver): never {
+/** Throws unless a manager has the plugin that provides the secret. */
+function checkDriver(store: Store, { Name }: Driver): void {
   if (!Name) throw invalidArgumentStatus('secret driver must have a name');
-  throw new StatusError('Unknown', `plugin ${goQuote(Name)} not found`);
+
+  const managers = [...store.all('node')].filter(({ Spec }) => Spec.Role === 'manager');
+  if (!managers.some(({ Description }) => hasPlugin(Description, secretProvider, Name)))
+    throw new StatusError('Unknown', `plugin ${goQuote(Name)} not found`);
 }
 
 function checkSize(kind: string, data: string | undefined, limit: number): void {

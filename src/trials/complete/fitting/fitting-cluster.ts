@@ -1,4 +1,5 @@
 import type { EnginePlugin, Node } from '../../../api';
+import { secretProvider } from '../../../api';
 import { formatSize } from '../../../formats/size';
 import { commentLine, quoteIfNeeded } from '../../../formats/words';
 import type { ClusterView } from '../../../stack/checks';
@@ -56,7 +57,7 @@ export function fittingCluster(
   for (const name of configs) assume('config', name, `docker config create ${quoteIfNeeded(name)} FILE`);
   for (const name of external('volumes')) assume('volume', name, onEach(`docker volume create ${quoteIfNeeded(name)}`));
 
-  const plugins = pluginsOf(Object.values(config.services), config);
+  const plugins = [...pluginsOf(Object.values(config.services), config), ...secretDrivers(config)];
   for (const { Name } of plugins)
     assume('plugin', Name, onEach(`docker plugin install --grant-all-permissions ${quoteIfNeeded(Name)}`));
 
@@ -65,6 +66,11 @@ export function fittingCluster(
 
   const view = { ...viewOf(secrets, configs), networks, nodes: nodesOf(config, assumptions) };
   return { view, assumptions, folders: foldersOf(config), plugins };
+}
+
+function secretDrivers({ secrets }: ComposeConfig): EnginePlugin[] {
+  const names = Object.values(secrets).flatMap(({ external, driver }) => (!external && driver) || []);
+  return [...new Set(names)].map((Name) => ({ Type: secretProvider, Name }));
 }
 
 function folderCommand(path: string, hasFiles: boolean): string {
