@@ -67,7 +67,7 @@ function mergeService(name: string, below: ComposeService, above: ComposeService
       result[key] = mergeExtras(name, own as YamlMap, value as YamlMap);
       continue;
     }
-    result[key] = own === undefined ? value : rule ? rule(own as never, value as never) : mergeValue(own, value);
+    result[key] = own === undefined ? value : rule ? rule(own as never, value as never) : mergeValue(own, value, key);
   }
   // Docker sorts and deduplicates these lists even if the overriding file doesn't set them.
   for (const key of ['ports', 'secrets', 'configs', 'volumes'] as const) {
@@ -98,25 +98,31 @@ function goType(value: YamlValue): string {
   return typeof value === 'boolean' ? 'bool' : 'string';
 }
 
-/** Appends lists and merges mappings. Otherwise the overriding value wins unless it is empty. */
-function mergeValue(below: unknown, above: unknown): unknown {
-  if (Array.isArray(below) && Array.isArray(above)) return [...below, ...above];
-  if (isRecord(below) && isRecord(above)) {
-    const result: Record<string, unknown> = Object.assign(newMap<unknown>(), below);
-    for (const [key, value] of Object.entries(above))
-      result[key] = key in below ? mergeField(key, below, value) : value;
-    return result;
-  }
-  return above || below;
-}
-
 /** Fields that an overriding file may set to zero. */
-const optionalCounts = new Set(['replicas', 'parallelism', 'retries', 'max_attempts']);
+const optionalCounts = new Set([
+  'deploy.replicas',
+  'deploy.update_config.parallelism',
+  'deploy.rollback_config.parallelism',
+  'deploy.restart_policy.max_attempts',
+  'healthcheck.retries',
+]);
 
-function mergeField(key: string, below: Record<string, unknown>, above: unknown): unknown {
-  if (optionalCounts.has(key)) return above;
-  if (key === 'labels') return { ...(below[key] as object), ...(above as object) };
-  return mergeValue(below[key], above);
+const nestedLabels = new Set(['deploy.labels', 'build.labels']);
+
+/**
+ * Appends lists and merges mappings. Otherwise the overriding value wins, unless only it is empty. `path` is the field's
+ * place in its service, since a variable may have the name of any key.
+ */
+function mergeValue(below: unknown, above: unknown, path: string): unknown {
+  if (optionalCounts.has(path)) return above;
+  if (Array.isArray(below) && Array.isArray(above)) return [...below, ...above];
+  if (!isRecord(below) || !isRecord(above)) return below && !above ? below : above;
+  if (nestedLabels.has(path)) return overrideKeys(below, above);
+
+  const result: Record<string, unknown> = Object.assign(newMap<unknown>(), below);
+  for (const [key, value] of Object.entries(above))
+    result[key] = key in result ? mergeValue(result[key], value, `${path}.${key}`) : value;
+  return result;
 }
 
 function replaceList(below: readonly string[], above: readonly string[]): readonly string[] {
