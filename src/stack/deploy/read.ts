@@ -12,6 +12,11 @@ export interface StackFiles {
   read(path: string): Promise<Uint8Array>;
   /** The absolute path against which relative paths are resolved. */
   readonly folder: string;
+  /**
+   * The shell's path of `folder`, if that has symbolic links. As in Docker, the paths in a stack start from it, while
+   * the stack files themselves are opened from `folder`.
+   */
+  readonly shellFolder?: string | undefined;
   readonly env: Readonly<Record<string, string>>;
   /** A cache of parsed files by their text, for loading them again with other variables. */
   readonly documents?: Map<string, SourceDocument>;
@@ -41,7 +46,8 @@ export async function readStack(
     files.push({ name, text, document });
   }
   const first = names[0] ?? '-';
-  const folder = first === '-' ? from.folder : folderOf(toAbsolutePath(from.folder, first));
+  const here = from.shellFolder ?? from.folder;
+  const folder = first === '-' ? here : folderOf(toAbsolutePath(here, first));
   const input = { files, folder, env: from.env, fillsPlaceholders: from.fillsPlaceholders, ...options };
   const envFiles = new Map<string, string | undefined>();
   const loaded = loadOnce(input, from);
