@@ -1,4 +1,5 @@
 import http from 'node:http';
+import https from 'node:https';
 import type { Duplex } from 'node:stream';
 import type { DialRequest, DialResponse } from '../dial-transport';
 import type { ParsedHost } from './endpoint';
@@ -10,11 +11,18 @@ function requestTarget(to: ParsedHost): http.RequestOptions {
   return { protocol: to.secure ? 'https:' : 'http:', host: to.host.replace(/^\[|\]$/g, ''), port: to.port };
 }
 
-export function dial(to: ParsedHost, agent: http.Agent, request: DialRequest): Promise<DialResponse> {
+/** `tls` has the certificates. They belong to the request, because a proxy's agent would use its own for the proxy. */
+export function dial(
+  to: ParsedHost,
+  agent: http.Agent,
+  request: DialRequest,
+  tls?: https.RequestOptions,
+): Promise<DialResponse> {
   const { method, path, headers, body, signal, hijack } = request;
   return new Promise((resolve, reject) => {
-    const outgoing = http.request({
+    const outgoing = (to.kind === 'tcp' && to.secure ? https : http).request({
       ...requestTarget(to),
+      ...tls,
       agent,
       method,
       path: to.kind === 'tcp' ? `${to.base}${path}` : path,
@@ -24,6 +32,10 @@ export function dial(to: ParsedHost, agent: http.Agent, request: DialRequest): P
         ...(hijack && { Connection: 'Upgrade', Upgrade: 'tcp' }),
         ...headers,
       },
+    });
+    outgoing.on('proxyConnect', ({ statusCode = 200 }: { readonly statusCode?: number }) => {
+      // Only a tunnel has a status.
+      if (statusCode !== 200) reject(new Error(`the proxy answered with status ${statusCode}`));
     });
     outgoing.on('response', (response) => resolve(fromResponse(response)));
     outgoing.on('upgrade', (_response, socket, head) => resolve(fromUpgrade(socket, head)));

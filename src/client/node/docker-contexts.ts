@@ -1,6 +1,8 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs/promises';
 import path from 'node:path';
+import { attempt } from '../../api/errors';
+import { csvFields } from '../../formats/csv';
 import { decodeStrictText } from '../../formats/text';
 import { makeFolder } from '../../simulation/engine/listeners/make-folder';
 import { writeWhole } from '../../simulation/engine/listeners/write-whole';
@@ -70,10 +72,28 @@ export async function configuredContext(place: DockerEnvironment = {}): Promise<
   return typeof config?.currentContext === 'string' ? config.currentContext : undefined;
 }
 
-/** Returns the headers that the docker command adds to each request, such as a proxy's API key. */
+/**
+ * Returns the headers that the docker command adds to each request, such as a proxy's API key. Those of
+ * DOCKER_CUSTOM_HEADERS replace all of config.json's. Rejects if that variable is invalid.
+ */
 export async function configuredHeaders(place: DockerEnvironment = {}): Promise<Record<string, string>> {
+  const { env = process.env } = place;
+  if (env.DOCKER_CUSTOM_HEADERS) return parseCustomHeaders(env.DOCKER_CUSTOM_HEADERS);
+
   const config = (await readJson(path.join(dockerFolder(place), 'config.json'))) as { HttpHeaders?: unknown };
   return stringFields(config?.HttpHeaders);
+}
+
+const headerPair = /^\s*([^=\s]+)\s*=(.*)$/s;
+
+/** Reads the first line of CSV, as Docker does. The error doesn't quote the text, which may have a key. */
+function parseCustomHeaders(text: string): Record<string, string> {
+  const [line = ''] = text.split(/\r?\n/).filter(Boolean);
+  const pairs = attempt(() => csvFields(line))?.map((field) => headerPair.exec(field));
+  if (!pairs?.every((pair) => pair !== null))
+    throw new Error('DOCKER_CUSTOM_HEADERS must have pairs of the form NAME=VALUE, with commas between them');
+
+  return Object.fromEntries(pairs.map(([, name, value]) => [name, value]));
 }
 
 async function defaultContext(current: string, place: DockerEnvironment): Promise<DockerContext> {
@@ -107,10 +127,17 @@ async function readContext(
   return {
     name,
     description: typeof metadata?.Description === 'string' ? metadata.Description : '',
-    endpoint: { host, ...(tls && { tls }) },
+    endpoint: { host: withWebPort(host, tls), ...(tls && { tls }) },
     current: name === current,
     ours: metadata?.[MARK] === true,
   };
+}
+
+const tcpHostWithoutPort = /^tcp:\/\/(?:\[[^\]]+\]|[^:/]+)(?=\/|$)/;
+
+/** The docker command adds no port to a context's address, so its requests go to the port of HTTP or HTTPS. */
+function withWebPort(host: string, tls: EngineTls | undefined): string {
+  return host.replace(tcpHostWithoutPort, `$&:${tls ? 443 : 80}`);
 }
 
 /** Reads the TLS files in a folder. Returns undefined if there are no certificates and verification isn't skipped. */

@@ -38,8 +38,9 @@ export type ParsedHost =
       readonly path?: string;
     };
 
-const plainPort = 2375;
-const tlsPort = 2376;
+/** The docker command takes this port for `tcp://HOST`, also with TLS. */
+const tcpPort = 2375;
+const httpsPort = 2376;
 
 /** Hides the password or token in an address, even in an invalid address. An SSH user name stays visible. */
 export function redactedHost(host: string): string {
@@ -86,7 +87,7 @@ export function parseHost({ host: text, tls }: EngineEndpoint): ParsedHost {
   }
   const secure = scheme === 'https' || tls !== undefined;
   const base = url.pathname.replace(/\/+$/, '');
-  return { kind: 'tcp', host: url.hostname, port: port ?? (secure ? tlsPort : plainPort), secure, base };
+  return { kind: 'tcp', host: url.hostname, port: port ?? (scheme === 'https' ? httpsPort : tcpPort), secure, base };
 }
 
 /** Fills in Docker's defaults for the omitted parts of an address. */

@@ -140,7 +140,8 @@ describe('real engines', () => {
 
   it('parseHost parses TCP, TLS and named-pipe addresses, and rejects invalid ones', () => {
     expect(parseHost({ host: 'tcp://a.b' })).toMatchObject({ kind: 'tcp', host: 'a.b', port: 2375, secure: false });
-    expect(parseHost({ host: 'tcp://a.b', tls: {} })).toMatchObject({ port: 2376, secure: true });
+    expect(parseHost({ host: 'tcp://a.b', tls: {} })).toMatchObject({ port: 2375, secure: true });
+    expect(parseHost({ host: 'https://a.b' })).toMatchObject({ port: 2376, secure: true });
     expect(parseHost({ host: 'https://[::1]:1' })).toMatchObject({ host: '[::1]', port: 1, secure: true });
     expect(parseHost({ host: 'npipe:////./pipe/x' })).toEqual({ kind: 'socket', path: '\\\\.\\pipe\\x' });
     for (const host of ['', 'docker', 'unix://a', 'ftp://x', 'ssh://a:secret@b']) {
@@ -179,6 +180,18 @@ describe('docker contexts', () => {
     await expect(writeContext('swarmscope', 'unix:///b', 'x', place())).rejects.toThrow('already exists');
     expect(await removeContext('swarmscope', place())).toBe(false);
     expect(await fs.readFile(meta, 'utf8')).toBe(theirs);
+  });
+
+  it.each([
+    ['tcp://a.b', false, 'tcp://a.b:80'],
+    ['tcp://[::1]/base', true, 'tcp://[::1]:443/base'],
+    ['tcp://a.b:2376', true, 'tcp://a.b:2376'],
+    ['ssh://a.b', false, 'ssh://a.b'],
+  ])("a context's address %s (TLS: %s) leads to %s, as for the docker command", async (Host, SkipTLSVerify, host) => {
+    const meta = path.join(folder, 'contexts/meta/id/meta.json');
+    await fs.mkdir(path.dirname(meta), { recursive: true });
+    await fs.writeFile(meta, JSON.stringify({ Name: 'far', Endpoints: { docker: { Host, SkipTLSVerify } } }));
+    expect((await listDockerContexts(place()))[1]?.endpoint.host).toBe(host);
   });
 
   it('DOCKER_HOST takes precedence over DOCKER_CONTEXT when the current context is chosen', async () => {

@@ -1,45 +1,68 @@
 import http from 'node:http';
 import https from 'node:https';
+import { HttpProxyAgent } from 'http-proxy-agent';
+import { HttpsProxyAgent } from 'https-proxy-agent';
 import type { Dialler, DialRequest } from '../dial-transport';
 import { dial } from './dial';
 import { configuredHeaders } from './docker-contexts';
-import type { EngineEndpoint, ParsedHost } from './endpoint';
+import type { EngineEndpoint, EngineTls, ParsedHost } from './endpoint';
 import { parseHost, redactedHost } from './endpoint';
+import { proxyFor } from './registry/proxy';
 import { sshConnections } from './ssh-pool';
+
+type DirectHost = Exclude<ParsedHost, { kind: 'ssh' }>;
 
 /**
  * Connects to a real engine over a unix socket, named pipe, TCP, TLS or SSH, ignoring DOCKER_HOST and related
- * variables. Each request gets the `HttpHeaders` of Docker's config.json. Throws for an invalid address.
+ * variables. It uses the same proxy and the same extra headers as the docker command. Throws for an invalid address or
+ * proxy.
  */
 export function realEngine(endpoint: EngineEndpoint, options: { readonly ssh?: string } = {}): Dialler {
   const to = parseHost(endpoint);
   const address = redactedHost(endpoint.host);
-  const connections = to.kind === 'ssh' ? sshConnections(to, options.ssh) : direct(endpoint, to);
-  const configured = configuredHeaders();
+  const connections = to.kind === 'ssh' ? sshConnections(to, options.ssh) : socketConnections(endpoint, to);
+
+  let configured: Promise<Record<string, string>> | undefined;
   return {
     address,
-    dial: async (request) =>
-      connections
+    async dial(request) {
+      configured ??= configuredHeaders();
+      return connections
         .dial({ ...request, headers: { ...(await configured), ...request.headers } })
-        .catch((error) => Promise.reject(connectionError(address, error))),
+        .catch((error) => Promise.reject(connectionError(address, error)));
+    },
     close: () => connections.close(),
   };
 }
 
-function direct(endpoint: EngineEndpoint, to: Exclude<ParsedHost, { kind: 'ssh' }>) {
-  const agent = agentFor(endpoint, to);
-  return { dial: (request: DialRequest) => dial(to, agent, request), close: () => agent.destroy() };
+function socketConnections({ tls }: EngineEndpoint, to: DirectHost) {
+  const isSecure = to.kind === 'tcp' && to.secure;
+  const certificates = isSecure ? tlsOptions(tls) : undefined;
+  const direct = new (isSecure ? https : http).Agent({ keepAlive: true });
+
+  const scheme = isSecure ? 'https' : 'http';
+  const proxy = to.kind === 'tcp' ? proxyFor(new URL(`${scheme}://${to.host}:${to.port}`), process.env) : undefined;
+  const proxied = proxy && new (isSecure ? HttpsProxyAgent : HttpProxyAgent)(proxy, { keepAlive: true });
+
+  return {
+    dial(request: DialRequest) {
+      // Like Docker, open a raw connection, as for `exec`, without the proxy.
+      if (!proxied || request.hijack) return dial(to, direct, request, certificates);
+
+      return dial(to, proxied, request, certificates).catch((error: NodeJS.ErrnoException) => {
+        if (error.name === 'AbortError') throw error;
+        throw new Error(`the request through the proxy ${proxy.host} failed: ${error.message || error.code}`);
+      });
+    },
+    close() {
+      direct.destroy();
+      proxied?.destroy();
+    },
+  };
 }
 
-function agentFor({ tls }: EngineEndpoint, to: Exclude<ParsedHost, { kind: 'ssh' }>): http.Agent {
-  if (to.kind === 'socket' || !to.secure) return new http.Agent({ keepAlive: true });
-  return new https.Agent({
-    keepAlive: true,
-    rejectUnauthorized: tls?.skipVerify !== true,
-    ...(tls?.ca && { ca: tls.ca }),
-    ...(tls?.cert && { cert: tls.cert }),
-    ...(tls?.key && { key: tls.key }),
-  });
+function tlsOptions({ ca, cert, key, skipVerify }: EngineTls = {}): https.RequestOptions {
+  return { rejectUnauthorized: skipVerify !== true, ...(ca && { ca }), ...(cert && { cert }), ...(key && { key }) };
 }
 
 /** Returns a connection error with the docker command's wording. */

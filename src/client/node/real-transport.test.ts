@@ -52,6 +52,36 @@ it.each([
   },
 );
 
+it('DOCKER_CUSTOM_HEADERS replaces the headers of config.json', async () => {
+  fs.writeFileSync(path.join(folder, 'config.json'), '{"HttpHeaders": {"X-Old": "made-up"}}');
+  vi.stubEnv('DOCKER_CUSTOM_HEADERS', ' X-Key =a=b,"X-List=c,d",X-Empty=');
+  await engine('[]');
+  await client.tasks.list();
+  expect(asked[1]?.headers).toMatchObject({ 'x-key': 'a=b', 'x-list': 'c,d', 'x-empty': '' });
+  expect(asked[1]?.headers).not.toHaveProperty('x-old');
+});
+
+it.each(['hunter2', '=hunter2', 'A=b,', 'A="hunter2"'])(
+  "DOCKER_CUSTOM_HEADERS=%s stops every request, and isn't quoted",
+  async (text) => {
+    vi.stubEnv('DOCKER_CUSTOM_HEADERS', text);
+    await engine('[]');
+    await expect(client.tasks.list()).rejects.toThrow(/^DOCKER_CUSTOM_HEADERS must have pairs(?!.*hunter2)/);
+    expect(asked).toEqual([]);
+  },
+);
+
+it('a fixed API version may start with "v"', async () => {
+  await engine('[]');
+  const host = `unix://${folder}/d.sock`;
+  for (const version of ['1.44', ' v1.44 ', 'v']) {
+    const transport = await realTransport(host, undefined, { version });
+    await new EngineClient(transport).tasks.list().finally(() => transport.close());
+  }
+  expect(asked.map(({ url }) => url)).toEqual(['/v1.44/tasks', '/v1.44/tasks', '/_ping', '/v1.47/tasks']);
+  await expect(realTransport(host, undefined, { version: 'vv1.44' })).rejects.toThrow('invalid API version (vv1.44)');
+});
+
 it.each([
   ['cut off', task(['A=hunter2']).slice(0, -9), {}],
   ['unexpected structure', task('A=hunter2'), {}],

@@ -7,19 +7,27 @@ import { redactedHost } from './endpoint';
 
 export interface RealOptions {
   readonly label?: string;
-  /** A fixed API version, instead of the newest that both sides support. */
+  /** A fixed API version in the form of DOCKER_API_VERSION, instead of the newest that both sides support. */
   readonly version?: string | undefined;
 }
 
 /**
  * Connects to a real engine. The transport adds the API version to each path, and checks each response. Rejects for an
- * invalid address.
+ * invalid address or version.
  */
 export async function realTransport(host: string, tls?: EngineTls, options: RealOptions = {}): Promise<Transport> {
-  const { label = host, version } = options;
+  const { label = host } = options;
+  const version = parseApiVersion(options.version ?? '');
   const { realEngine } = await import('./real-engine');
   const dialled = new DialTransport(redactedHost(label), realEngine({ host, ...(tls && { tls }) }));
   return new CheckedTransport(
     new VersionedTransport(dialled, version ? async () => version : negotiatedVersion(dialled)),
   );
+}
+
+/** Reads `1.44` or `v1.44`. An empty result means that the version is negotiated. */
+function parseApiVersion(text: string): string {
+  const version = text.trim().replace(/^v/, '');
+  if (version === '' || /^\d+\.\d+$/.test(version)) return version;
+  throw new Error(`invalid API version (${text.trim()}): must be formatted <major>.<minor>`);
 }
