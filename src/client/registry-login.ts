@@ -64,3 +64,9 @@ export const encodeAuthHeader = (value: object): string =>
   toBase64(new TextEncoder().encode(JSON.stringify(value)))
     .replaceAll('+', '-')
     .replaceAll('/', '_');
+
+/**
+ * What `--with-registry-auth` sends for a registry without a login. An update without the header would keep the login
+ * that the service has stored, and the nodes would offer it to the new registry.
+ */
+export const emptyLogin = encodeAuthHeader({});

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
 import { userLogins } from '../../client/node/user-logins';
-import { registryKeyOf } from '../../client/registry-login';
+import { emptyLogin, registryKeyOf } from '../../client/registry-login';
 import { isImageReference } from '../../formats/reference';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
@@ -48,7 +48,10 @@ export async function loginsFor(
       if (await confirm(t('Swarmscope can’t read your registry login.'), without, login)) continue;
       return undefined;
     }
-    if (!login) continue;
+    if (!login) {
+      if (withRegistryAuth) headers.set(server, emptyLogin);
+      continue;
+    }
     if (sends === undefined) {
       const send = t('Send Login');
       const detail = t(
