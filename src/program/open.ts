@@ -122,8 +122,8 @@ function requireDistinctNames(stacks: readonly OpenedStack[]): void {
 
 /** `env` has the variables of the command line, which win over those of the project. */
 export function machineFiles(env: Variables, more: Partial<AnalysisFiles>): AnalysisFiles {
-  const { folder, stdin } = stackFiles.from(env);
+  const { folder, shellFolder, stdin } = stackFiles.from(env);
   const variablesOf = ({ variables }: OpenedStack) => withProjectVariables(env, variables);
 
-  return { disk: projectDisk, documents: projectDisk.documents, folder, stdin, variablesOf, ...more };
+  return { disk: projectDisk, documents: projectDisk.documents, folder, shellFolder, stdin, variablesOf, ...more };
 }

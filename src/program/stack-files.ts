@@ -1,5 +1,6 @@
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { shellFolder } from '../client/node/shell-folder';
 import { decodeStrictText } from '../formats/text';
 import type { ClusterView } from '../stack/checks';
 import { readCluster } from '../stack/checks/cluster/read-cluster';
@@ -59,7 +60,13 @@ export const stackFiles = {
   from(env: StackFiles['env']): StackFiles {
     // The standard input can be read only once.
     let input: Promise<Uint8Array> | undefined;
-    return { folder: process.cwd(), env, read: stackFiles.read, stdin: () => (input ??= readInput()) };
+    return {
+      folder: process.cwd(),
+      shellFolder: shellFolder(),
+      env,
+      read: stackFiles.read,
+      stdin: () => (input ??= readInput()),
+    };
   },
   /** A stream costs several times as much as a small file, so only a pipe, which may block, gets one. */
   read: async (path: string): Promise<Uint8Array> =>

@@ -1,5 +1,6 @@
 // Reads the stacks once, plans them on a copy of the swarm, and keeps all that their deployment sends.
 import { userLogins } from '../../client/node/user-logins';
+import { emptyLogin } from '../../client/registry-login';
 import type { RegistryAnswer, RegistryAnswers } from '../../stack/change/registry';
 import { imagesOf } from '../../stack/change/registry';
 import { stackLabel } from '../../stack/convert/namespace';
@@ -65,6 +66,7 @@ export async function planDeployments(run: Run, paths: readonly string[]) {
     refuseExamples(complete);
 
     const { stack, loaded, read } = complete;
+    const loginOf = withRegistryAuth ? await readLogins(imagesOf(loaded.config)) : undefined;
     deployments.push({
       stack,
       read,
@@ -74,7 +76,7 @@ export async function planDeployments(run: Run, paths: readonly string[]) {
       // The project's own deploy command may prune too.
       prune: values.prune || plan.services?.some(({ change }) => change === 'remove'),
       running: services.filter(({ Spec }) => Spec.Labels?.[stackLabel] === stack),
-      registryAuth: withRegistryAuth ? await readLogins(imagesOf(loaded.config)) : undefined,
+      registryAuth: loginOf && ((image) => loginOf(image) ?? emptyLogin),
     });
   }
   return { plans, services, deployments };

@@ -29,6 +29,7 @@ export interface AnalysisFiles {
   readonly variablesOf: (stack: OpenedStack) => Variables | Promise<Variables>;
   /** The user's current folder. Without Git, it stands for the repository. */
   readonly folder: string;
+  readonly shellFolder?: string | undefined;
   /** Returns the name that results use for a file: absolute, relative to `folder`, or `-`. */
   readonly shownPath?: (path: string) => string;
   readonly stdin?: () => Promise<Uint8Array>;

@@ -75,9 +75,15 @@ const maxDotEnvMegabytes = 8;
 
 export async function readStacks(project: OpenedProject, request: AnalysisRequest): Promise<ReadStacks> {
   const { files } = request;
-  const { folder, stdin, loads = new Map(), documents = new Map(request.trial?.memory?.documents) } = files;
+  const {
+    folder,
+    shellFolder,
+    stdin,
+    loads = new Map(),
+    documents = new Map(request.trial?.memory?.documents),
+  } = files;
   // Every step gets the same bytes: a pipe can't be read twice, and a user may edit a file.
-  const shared = { folder, stdin, documents, loads, read: memoize(files.read ?? files.disk.read) };
+  const shared = { folder, shellFolder, stdin, documents, loads, read: memoize(files.read ?? files.disk.read) };
   const isSearched = project.folders.length > 0 || project.stacks.length > 1;
   const ownImages = new OwnImages({
     disk: files.disk,
