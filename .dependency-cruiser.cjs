@@ -3,7 +3,19 @@
 // Biome finds circles of imports (noImportCycles), as it can ignore the harmless circles of types.
 
 const TEMPLATE = 'formats/template';
-const TOP = ['client', 'observation', 'stack', 'rules', 'from-compose', 'diagnosis', 'trials', 'views', 'terminal'];
+const TOP = [
+  'client',
+  'observation',
+  'stack',
+  'rules',
+  'from-compose',
+  'deploy/load',
+  'diagnosis',
+  'trials',
+  'deploy',
+  'views',
+  'terminal',
+];
 const ENTRIES = ['program', 'extension', 'site'];
 
 /** Every folder of `src`, from the lowest to the highest, with the lower folders that it must not import. */
@@ -24,15 +36,17 @@ const floors = {
   stack: [],
   rules: [],
   'from-compose': [],
+  'deploy/load': [],
   diagnosis: [TEMPLATE, 'simulation/unix', 'simulation/daemon'],
   trials: [],
+  deploy: [],
   views: ['simulation/daemon'],
-  terminal: ['trials', 'views'],
+  terminal: ['trials', 'deploy', 'views'],
   'imitations/guests': ['simulation/engine', ...TOP],
   ...Object.fromEntries(
     ['buildx', 'compose', 'docker-machine', 'shell-tools', 'internet', 'machine-tools'].map((name) => [
       `imitations/${name}`,
-      ['trials', 'views'],
+      ['trials', 'deploy', 'views'],
     ]),
   ),
   'imitations/tutorials': [
@@ -40,6 +54,7 @@ const floors = {
     'observation',
     'diagnosis',
     'trials',
+    'deploy',
     'views',
     'imitations/guests',
     'imitations/machine-tools',
@@ -63,7 +78,6 @@ const trialFloors = [
   'doctor',
   'repair',
   'report',
-  'deploy',
   'exercises',
 ].map((name) => `trials/${name}`);
 
@@ -100,6 +114,19 @@ module.exports = {
       severity: 'error',
       from: { path: within('trials'), pathNot: within(...trialFloors) },
       to: {},
+    },
+    {
+      name: 'deploy-without-guesses',
+      comment: 'a deployment has only what the user has stated: no search, no template, no example and no assumption',
+      severity: 'error',
+      from: { path: within('deploy'), pathNot: TEST },
+      to: {
+        path: '^src/(stack/project/|stack/compose/(placeholders|rendering)|trials/(complete|analysis|compare)/)',
+        pathNot: [
+          '^src/stack/project/(disk|nearest-file|project-file|types)\\.ts$',
+          '^src/trials/analysis/(analysis|on-copy)\\.ts$',
+        ],
+      },
     },
     {
       name: 'guests-only-at-the-entries',

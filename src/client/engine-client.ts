@@ -224,7 +224,8 @@ export class EngineClient {
 
   readonly images = {
     list: () => this.#get<ImageSummary[]>('/images/json'),
-    inspect: (name: string) => this.#get<{ readonly Config?: ContainerConfig }>(`/images/${name}/json`),
+    inspect: (name: string) =>
+      this.#get<{ readonly Id?: string; readonly Config?: ContainerConfig }>(`/images/${name}/json`),
     /** Returns an image's digest and platforms from its registry (API-100). */
     distribution: (name: string, registryAuth?: string) =>
       this.#call<DistributionInspect>({

@@ -2,7 +2,7 @@
 import { decodeTextFile } from '../formats/text';
 import { parseDotEnv, readDotEnv } from '../stack/compose/dotenv';
 import { folderOf, toAbsolutePath } from '../stack/compose/paths';
-import { lookupIn } from '../stack/compose/template';
+import { lookupIn, withoutEmpty } from '../stack/compose/template';
 import { mergeFiles } from '../stack/compose-files/merge';
 import type { StackFiles } from '../stack/deploy/read';
 import { readStack } from '../stack/deploy/read';
@@ -16,6 +16,8 @@ import { defineVariables } from './load-variables';
 /** Serves one stack. The copies of its env files exist only in memory, so it must be read through `read`. */
 export class ConvertedVariables {
   readonly #copies = new Map<string, Uint8Array>();
+  /** The defined variables whose values lack a part, because they refer to one that is unset or empty. */
+  readonly cut = new Set<string>();
 
   constructor(private readonly readFile: StackFiles['read']) {}
 
@@ -61,6 +63,9 @@ export class ConvertedVariables {
       this.#copies.set(path, new TextEncoder().encode(text));
       return path;
     });
+    const filled = { ...complete, env: withoutEmpty({ ...complete.env, ...Object.fromEntries(defined) }) };
+    for (const [name, definition] of present) if (await lacksVariable(definition, filled)) this.cut.add(name);
+
     return { ...from.env, ...Object.fromEntries([...missing, ...defined]) };
   }
 

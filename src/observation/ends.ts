@@ -23,7 +23,7 @@ export const publishesPorts = ({ Spec }: Service): boolean => Boolean(Spec.Endpo
 export const oneShotLabel = 'swarmscope.one-shot';
 
 /** Reads `oneShotLabel` from a service or its containers. Returns undefined without a valid value. */
-export function isLabelledOneShot({ Spec }: Service): boolean | undefined {
+export function isLabelledOneShot({ Spec }: Pick<Service, 'Spec'>): boolean | undefined {
   const value = Spec.Labels?.[oneShotLabel] ?? Spec.TaskTemplate.ContainerSpec?.Labels?.[oneShotLabel] ?? '';
   return /^(true|false)$/i.test(value) ? value.toLowerCase() === 'true' : undefined;
 }

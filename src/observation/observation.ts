@@ -126,7 +126,8 @@ export const isEncrypted = (network: NetworkResource | undefined): boolean => 'e
 export const attachmentsOf = ({ Spec }: Service) => Spec.TaskTemplate.Networks ?? Spec.Networks ?? [];
 export const stackOf = ({ Spec }: { readonly Spec: { readonly Labels?: Labels } }): string | undefined =>
   Spec.Labels?.['com.docker.stack.namespace'];
-export const isJob = ({ Spec: { Mode } }: Service): boolean => Boolean(Mode?.ReplicatedJob || Mode?.GlobalJob);
+export const isJob = ({ Spec: { Mode } }: Pick<Service, 'Spec'>): boolean =>
+  Boolean(Mode?.ReplicatedJob || Mode?.GlobalJob);
 export const isUpdating = ({ UpdateStatus }: Pick<Service, 'UpdateStatus'>): boolean =>
   UpdateStatus?.State === 'updating' || UpdateStatus?.State === 'rollback_started';
 /**

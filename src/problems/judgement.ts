@@ -29,6 +29,8 @@ export type Excuse =
   | 'evidence'
   | 'only-in-spec'
   | 'outlasted'
+  | 'new-volume'
+  | 'passed-in-plan'
   | 'covered';
 
 /** The words that every surface shows for a problem. An effect has the code, the line and the fix of its known cause. */

@@ -1,11 +1,14 @@
+import { loadForDeployment } from '../deploy/load/load';
 import { english } from '../formats/message';
 import { escapeCiCommands, escapeEachLine, formatJson, oneLine } from '../formats/one-line';
-import { beforeDeploy, readStack } from '../stack';
+import { beforeDeploy } from '../stack';
 import { withFileValues } from '../stack/change/file-values';
 import { compareStack } from '../stack/compare/compare-stack';
 import { diffText } from '../stack/compare/diff-text';
 import { guessName } from '../stack/project/stated-names';
+import { chooseVersions, withVersions } from '../stack/releases/versions';
 import { readCluster } from '../stack/snapshot/read-swarm';
+import { isOwnDeployment } from '../trials/analysis/own-deployment';
 import { shownRefusal } from '../trials/plan/credentials';
 import { variablesCausingRefusal } from '../trials/plan/unset-variables';
 import { clusterOf } from './chosen-cluster';
@@ -26,18 +29,21 @@ export async function diff(args: readonly string[]): Promise<number> {
     const { own, shownPath } = await openOneStack('diff', values, positionals);
     const { name: stack, variables, project } = own;
     const files = own.files.map(shownPath);
-    const env = withProjectVariables(variablesOf(values), variables);
+    const given = withProjectVariables(variablesOf(values), variables);
     const outside = new OutsideFiles(values);
-    const loaded = await readStack(files, { ...stackFiles.from(env), read: outside.read });
-    const read = { stacks: [{ loaded, stack, env }], project };
-    const { refusal } = beforeDeploy(loaded);
+    const deployable = await loadForDeployment(files, { ...stackFiles.from(given), read: outside.read });
+    const { loaded: written, env } = deployable;
+    const read = { stacks: [{ loaded: written, stack, env }], project };
+    const { refusal } = beforeDeploy(written);
     if (refusal !== undefined) {
-      const cause = await variablesCausingRefusal(refusal, loaded, env);
+      const cause = await variablesCausingRefusal(refusal, written, env);
       const shown = values['show-values'] ? refusal : await outside.hiddenIn(shownRefusal(refusal), read);
       throw new Error(shown + (cause ? `\n${english(cause)}` : ''));
     }
     const cluster = (await clusterOf(values)) ?? (await withSwarm({}, readCluster));
-    const name = stack ?? (await guessName(loaded, own, projectDisk));
+    const name = stack ?? (await guessName(written, own, projectDisk));
+    const isOwn = isOwnDeployment({ opened: own, stack: name }, { cluster });
+    const loaded = withVersions(written, isOwn ? await chooseVersions({ ...deployable, stack: name, cluster }) : []);
     const compared = compareStack(cluster, loaded.config, name, values['show-values']);
     const changes = await outside.hiddenIn(compared, { ...read, known: cluster });
     const notChecked = [...withFileValues(cluster, { loaded, stack: name }).hidden].map(

@@ -1,5 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Service } from '../api';
+import type { EngineClient } from '../client/engine-client';
+import type { WaitSettings } from '../deploy/wait';
+import { awaitStack } from '../deploy/wait';
 import type { SwarmProblem } from '../diagnosis';
 import { withoutPrivateData } from '../diagnosis/passed-on';
 import type { WatchedService } from '../diagnosis/wait';
@@ -11,29 +14,33 @@ import { withTimeout } from '../observation/requests';
 import { shortList } from '../observation/swarm-problem';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
-import type { Examination } from '../trials/doctor/report';
-import type { StackWaitOptions, WaitLimits } from '../trials/doctor/wait';
-import { progressOf, waitForStack } from '../trials/doctor/wait';
+import type { JudgedSwarm } from '../trials/doctor/judged';
+import { progressOf } from '../trials/doctor/wait';
 import { watchSites } from './doctor-sites';
 import { paletteOf } from './palette';
 import type { OutputValues } from './passed-on';
 import { isPassedOn } from './passed-on';
-import type { SwarmLocation } from './real-swarm';
-import { withSwarm } from './real-swarm';
 
 /** In milliseconds. */
 const listTimeout = 5_000;
 
-/** Runs `swarmscope doctor --wait`, and prints its progress to stderr. The report has only what stdout may show. */
-export function waitWithProgress(
-  values: SwarmLocation & OutputValues,
+interface WaitOptions extends Omit<WaitSettings, 'clock' | 'progress' | 'hint' | 'crash' | 'host' | 'siteWatch'> {
+  /** With `brief`, a log gets only crashes, and a line now and then. */
+  readonly progressDetail: 'all' | 'brief' | 'none';
+}
+
+/** Waits for a stack, and prints the progress to stderr. The result has only what stdout may show. */
+export async function waitWithProgress(
+  client: EngineClient,
   stack: string,
-  limits: WaitLimits & Pick<StackWaitOptions, 'excuses' | 'before' | 'reading'>,
+  values: OutputValues,
   urls: readonly URL[],
-): Promise<Examination> {
+  { progressDetail, ...settings }: WaitOptions,
+): Promise<JudgedSwarm> {
   const began = performance.now();
   const seconds = () => `${Math.round((performance.now() - began) / 1_000)}s`;
-  const showProgress = process.stderr.isTTY ? statusLine(seconds) : changeLog(seconds);
+  const logs = { all: changeLog(seconds), brief: briefLog(stack, began), none: () => {} };
+  const showProgress = process.stderr.isTTY && progressDetail !== 'none' ? statusLine(seconds) : logs[progressDetail];
   const clock = { now: () => performance.now(), sleep };
   const print = (line: string) =>
     process.stderr.write((process.stderr.isTTY ? '\r\x1b[K' : '') + escapeCiCommands(`${line}\n`));
@@ -59,14 +66,19 @@ export function waitWithProgress(
   };
 
   useShellLibrary();
-  const siteWatch = urls.length > 0 ? watchSites(urls) : undefined;
-  return withSwarm(values, async (client) => {
-    remember(limits.before?.services);
-    remember(await withTimeout(listTimeout, () => client.services.list()).catch(() => undefined));
+  remember(settings.before?.services);
+  remember(await withTimeout(listTimeout, () => client.services.list()).catch(() => undefined));
 
-    const options = { ...limits, clock, progress, hint, crash, host: nodeTimers, siteWatch };
-    return toShown(await waitForStack(client, stack, options), isPassedOn(values));
-  }).finally(() => siteWatch?.stop());
+  const siteWatch = urls.length > 0 ? watchSites(urls) : undefined;
+  // A wait for some of the services needs only their tasks.
+  const host = settings.only ? undefined : nodeTimers;
+  const dialogs = { progress, crash, ...(progressDetail === 'all' && { hint }) };
+  try {
+    const judged = await awaitStack(client, stack, { ...settings, ...dialogs, clock, host, siteWatch });
+    return toShown(judged, isPassedOn(values));
+  } finally {
+    await siteWatch?.stop();
+  }
 }
 
 type PollResult = readonly WatchedService[] | Message;
@@ -75,13 +87,29 @@ const lineOf = ({ service, state }: WatchedService): string => `${service.Spec.N
 
 /** Shows progress on a terminal as a single line, cut so that it doesn't wrap. */
 const statusLine = (seconds: () => string) => (look: PollResult) => {
-  const open = 'text' in look ? [] : look.filter(({ state }) => state.kind !== 'well');
-  const text =
-    'text' in look
-      ? english(look)
-      : `${look.length - open.length}/${look.length} well  ${shortList(open.map(lineOf), 3)}`;
-  process.stderr.write(`\r\x1b[K${oneLine(`${seconds()}  ${text}`).slice(0, (process.stderr.columns || 80) - 1)}`);
+  const text = oneLine(`${seconds()}  ${summarize(look)}`);
+  process.stderr.write(`\r\x1b[K${text.slice(0, (process.stderr.columns || 80) - 1)}`);
 };
+
+function summarize(look: PollResult): string {
+  if ('text' in look) return english(look);
+
+  const open = look.filter(({ state }) => state.kind !== 'well');
+  return `${look.length - open.length}/${look.length} well  ${shortList(open.map(lineOf), 3)}`;
+}
+
+/** In milliseconds. Some CI services end a job that prints nothing for ten minutes. */
+const briefPause = 120_000;
+
+function briefLog(stack: string, began: number): (look: PollResult) => void {
+  let shownAt = began;
+  return (look) => {
+    if (performance.now() - shownAt < briefPause) return;
+
+    shownAt = performance.now();
+    process.stderr.write(escapeCiCommands(`${oneLine(`Still waiting for ${stack}: ${summarize(look)}`)}\n`));
+  };
+}
 
 /** Shows progress in a log, with one line for each change. A service that has crashed gets its next line when it is well. */
 function changeLog(seconds: () => string): (look: PollResult) => void {

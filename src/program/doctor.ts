@@ -1,7 +1,8 @@
-import { createInterface } from 'node:readline';
+import type { WaitSettings } from '../deploy/wait';
 import { breakLongLines } from '../formats/long-lines';
 import type { JudgedSwarm } from '../trials/doctor/judged';
 import { judgeSwarm } from '../trials/doctor/judged';
+import { ask } from './ask';
 import { parseSiteUrl } from './doctor-sites';
 import { Progress } from './plans/progress';
 import '../imitations/guests/install';
@@ -14,15 +15,12 @@ import { english } from '../formats/message';
 import { escapeCiCommands, formatJson, oneLine } from '../formats/one-line';
 import { isImageReference } from '../formats/reference';
 import { LogReader } from '../observation/logs';
-import type { Gate } from '../problems/gate';
-import { dataLeftBehind } from '../rules/data/data-left-behind';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import type { ClusterView } from '../stack/checks';
 import { readCluster } from '../stack/snapshot/read-swarm';
 import { findProfile } from '../trials/copy/machines';
 import { connectionsIn, fullReport, readForReport } from '../trials/doctor/examine';
-import type { Excuse } from '../trials/doctor/known-faults';
 import type { Examination } from '../trials/doctor/report';
 import {
   markIgnored,
@@ -35,7 +33,7 @@ import {
 import { withTriedRepairs } from '../trials/doctor/try-repairs';
 import type { WaitLimits } from '../trials/doctor/wait';
 import { whatIf } from '../trials/doctor/what-if';
-import { idleAcceptances, isAccepted } from '../trials/judge/acceptance';
+import { idleAcceptances } from '../trials/judge/acceptance';
 import { reportMarkdown } from '../trials/report/markdown';
 import { reportOfSwarm } from '../trials/report/of-swarm';
 import { swarmData } from '../trials/report/swarm-json';
@@ -97,13 +95,16 @@ export async function doctor(args: readonly string[]): Promise<number> {
   if (values.wait && (values.probe || values['what-if'] || values.cluster !== undefined))
     throw new UsageError("--wait can't be combined with --cluster, --what-if or --probe");
   try {
-    const work = values.wait
-      ? wait(values, stack!, gate, { timeout, minUptime, gracePeriod }, urls)
-      : examine(values, stack);
-    const whole = await work.finally(() => showProgress());
-    if (!whole) return 130;
+    const limits = { timeout, minUptime, gracePeriod };
+    const work =
+      values.wait && stack !== undefined
+        ? wait(values, stack, urls, { ...limits, gate, ignored })
+        : examine(values, stack).then(
+            async (found) => found && judgeSwarm(await markIgnored(found, ignored), gate, stack),
+          );
+    const judged = await work.finally(() => showProgress());
+    if (!judged) return 130;
 
-    const judged = judgeSwarm(await markIgnored(whole, ignored), gate, stack);
     process.stdout.write(print(judged));
     for (const text of idleAcceptances(judged.judgements, gate.accept))
       printError(`--accept ${text} matches no problem`);
@@ -115,20 +116,14 @@ export async function doctor(args: readonly string[]): Promise<number> {
   }
 }
 
-/** The project silences only standing problems: not the failures of this deployment, nor data that it left behind. */
 async function wait(
   values: Values,
   stack: string,
-  gate: Gate,
-  limits: WaitLimits,
   urls: readonly URL[],
-): Promise<Examination> {
-  const isSilenced = await readProjectSilences(stack);
-  const excuses: Excuse = async (problem, wasFailing) =>
-    isAccepted({ ...problem, stack }, gate.accept) || (wasFailing && isSilenced(problem));
-
-  const report = await waitWithProgress(values, stack, { ...limits, excuses }, urls);
-  return markSilenced(report, (problem) => problem.code !== dataLeftBehind.code && isSilenced(problem));
+  settings: WaitLimits & Pick<WaitSettings, 'gate' | 'ignored'>,
+): Promise<JudgedSwarm> {
+  const options = { ...settings, isSilenced: await readProjectSilences(stack), progressDetail: 'all' } as const;
+  return withSwarm(values, (client) => waitWithProgress(client, stack, values, urls, options));
 }
 
 /** Builds the doctor's report. Returns undefined if a signal interrupted the probe. */
@@ -193,7 +188,7 @@ async function addProbe(report: Examination, swarm: Observation, values: Values)
     return await withWritableSwarm(values, async (client) => {
       showProgress();
       for (const sentence of announcementOf(plan)) process.stderr.write(`${oneLine(english(sentence))}\n`);
-      if (!values.yes && !(await agrees(`Start it on ${oneLine(client.transport.label)}? [y/N] `))) return report;
+      if (!values.yes && !(await agrees(`Start it on ${oneLine(client.transport.label)}?`))) return report;
       for (const name of signals) process.on(name, stop);
       process.stderr.on('error', ignore);
       return withProbe(report, await probe(client, plan, { signal, progress: showProgress }));
@@ -212,11 +207,7 @@ async function addProbe(report: Examination, swarm: Observation, values: Values)
 
 async function agrees(question: string): Promise<boolean> {
   if (!process.stdin.isTTY) throw new UsageError('--probe writes to the swarm. Without a terminal, agree with --yes');
-  process.stderr.write(question);
-  const lines = createInterface({ input: process.stdin });
-  const { value = '' } = await lines[Symbol.asyncIterator]().next();
-  lines.close();
-  return /^y(es)?$/i.test(value.trim());
+  return ask(question);
 }
 
 /**

@@ -27,6 +27,7 @@ const commands: ReadonlyMap<string, () => Promise<Command>> = new Map([
   ['docker-plan', async () => (await import('./simulations')).dockerPlan],
   ['plan', async () => (await import('./simulations')).plan],
   ['deploy', async () => (await import('./simulations')).deploy],
+  ['history', async () => (await import('./swarms')).history],
   ['connections', async () => (await import('./simulations')).connections],
   ['test', async () => (await import('./sh')).test],
   ['chaos', async () => (await import('./simulations')).chaos],
@@ -68,7 +69,8 @@ const endlessCommands = ['sh', 'serve'];
 const closedPipeStatus = 141;
 
 function onOutputError({ code, message }: NodeJS.ErrnoException): void {
-  if (code !== 'EPIPE') {
+  // A full disk must neither cut a deployment short nor change its status.
+  if (code !== 'EPIPE' && process.argv[2] !== 'deploy') {
     process.stderr.write(`swarmscope: The output cannot be written: ${message}\n`);
     process.exit(1);
   }

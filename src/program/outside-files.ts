@@ -33,10 +33,11 @@ export class OutsideFiles {
   constructor(
     private readonly values: OutputValues = {},
     private readonly reachesProxyFiles: (stacks: ReadStacks['stacks']) => boolean = () => false,
+    private readonly readFile = stackFiles.read,
   ) {}
 
   readonly read = async (file: string): Promise<Uint8Array> => {
-    const bytes = await stackFiles.read(file);
+    const bytes = await this.readFile(file);
     this.#texts.set(path.resolve(file), () => decodeTextFile(bytes));
     return bytes;
   };

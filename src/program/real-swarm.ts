@@ -24,7 +24,7 @@ export function withSwarm<T>(place: SwarmLocation, act: (client: EngineClient) =
   return withWritableSwarm(place, ({ transport }) => act(new EngineClient(new ReadOnlyTransport(transport))));
 }
 
-/** Like `withSwarm`, but the client can write. Only the doctor's probe writes. */
+/** Like `withSwarm`, but the client can write. Only `deploy` and the doctor's probe write. */
 export async function withWritableSwarm<T>(
   place: SwarmLocation,
   act: (client: EngineClient) => Promise<T>,

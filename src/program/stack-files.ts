@@ -1,9 +1,12 @@
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { memoize } from 'es-toolkit/function';
 import { shellFolder } from '../client/node/shell-folder';
+import { findCutVariables } from '../deploy/load/cut-variables';
 import { decodeStrictText } from '../formats/text';
 import type { ClusterView } from '../stack/checks';
 import { readCluster } from '../stack/checks/cluster/read-cluster';
+import type { OnUnset } from '../stack/compose/dotenv';
 import { parseDotEnv } from '../stack/compose/dotenv';
 import { lookupIn } from '../stack/compose/template';
 import type { StackFiles } from '../stack/deploy/read';
@@ -14,26 +17,52 @@ import { fileErrorText, printError } from './usage';
 export const environment = (): Record<string, string> =>
   Object.fromEntries(Object.entries(process.env).map(([key, value]) => [key, value ?? '']));
 
+type Variables = Readonly<Record<string, string>>;
+
 /**
  * Returns the variables for stack files: the `--variables` file, overridden by the environment. Throws if the file
  * can't be read.
  */
-export function variablesOf(
-  { variables: file }: { readonly variables?: string },
-  read = readFileUpTo,
-): Record<string, string> {
-  return file === undefined ? environment() : { ...readEnvFile(file, environment(), read), ...environment() };
-}
+export const variablesOf = ({ variables: file }: { readonly variables?: string }, read = readFileUpTo) =>
+  withProjectVariables(environment(), file === undefined ? [] : [file], read);
 
 /** Adds the variables of a project's files to those of `variablesOf`, which win. Throws if a file can't be read. */
 export function withProjectVariables(
-  given: Readonly<Record<string, string>>,
+  given: Variables,
   files: readonly string[] = [],
   read = readFileUpTo,
+  onUnset?: OnUnset,
 ): Record<string, string> {
   const own: Record<string, string> = {};
-  for (const file of files) Object.assign(own, readEnvFile(file, { ...own, ...given }, read));
+  for (const file of files) Object.assign(own, readEnvFile(file, { ...own, ...given }, read, onUnset));
   return { ...own, ...given };
+}
+
+type WithVariableFiles = { readonly variables: readonly string[] };
+
+/** The variables of one command's stacks. It reads each file once, because that may be a pipe. */
+export class VariableFiles {
+  readonly #read = memoize((file: string) => readFileUpTo(file, maxMegabytes.variables));
+  readonly #ofOption: readonly string[];
+  readonly #given: Variables;
+
+  /** Throws if the file of `--variables` can't be read. */
+  constructor(values: { readonly variables?: string }) {
+    this.#ofOption = values.variables === undefined ? [] : [values.variables];
+    this.#given = variablesOf(values, this.#read);
+  }
+
+  readonly valuesOf = memoize(
+    ({ variables }: WithVariableFiles): Variables => withProjectVariables(this.#given, variables, this.#read),
+    { getCacheKey: ({ variables }) => variables.join('\n') },
+  );
+
+  /** Returns the names of the variables whose values lack a part. */
+  readonly cutOf = ({ variables }: WithVariableFiles): string[] =>
+    findCutVariables(environment(), (shell, onUnset) => {
+      const given = withProjectVariables(shell, this.#ofOption, this.#read, onUnset);
+      return withProjectVariables(given, variables, this.#read, onUnset);
+    });
 }
 
 /**
@@ -73,18 +102,13 @@ export const stackFiles = {
     mayBlock(path) ? readLimited(createReadStream(path), 'the file') : readFileUpTo(path),
 };
 
-function readEnvFile(
-  file: string,
-  known: Record<string, string>,
-  read: typeof readFileUpTo,
-): Readonly<Record<string, string>> {
+function readEnvFile(file: string, known: Variables, read: typeof readFileUpTo, onUnset?: OnUnset): Variables {
   const text = readTextFile(file, maxMegabytes.variables, read);
+  const warn: OnUnset = (name, message) =>
+    printError(message ? `${file}: ${message}` : `${file} uses the variable ${name}, which isn't set and so is empty`);
+
   try {
-    return parseDotEnv(text, lookupIn(known), (name, message) =>
-      printError(
-        message ? `${file}: ${message}` : `${file} uses the variable ${name}, which isn't set and so is empty`,
-      ),
-    );
+    return parseDotEnv(text, lookupIn(known), onUnset ?? warn);
   } catch (error) {
     throw new Error(`${file}: ${(error as Error).message}`);
   }

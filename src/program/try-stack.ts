@@ -1,11 +1,14 @@
 // The steps that the commands share which try stacks on a simulated swarm.
 
+import path from 'node:path';
 import { breakLongLines } from '../formats/long-lines';
 import { english } from '../formats/message';
 import { escapeCiCommands, formatJson } from '../formats/one-line';
 import type { Gate } from '../problems/gate';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
+import type { ClusterView } from '../stack/checks';
+import type { StackFiles } from '../stack/deploy/read';
 import { isUnsure } from '../stack/project/open';
 import { analyse } from '../trials/analysis/analyse';
 import type { AnalysedStack, TrialRequest } from '../trials/analysis/analysis';
@@ -33,8 +36,9 @@ import { OutsideFiles } from './outside-files';
 import { lineWidth } from './palette';
 import { swarmSentences } from './plans/basis';
 import { Progress } from './plans/progress';
+import { describeRunningReleases, readCommitFor } from './plans/releases';
 import { shownPath, swarmNote, withProjectCluster } from './project';
-import { readImagesFile, variablesOf } from './stack-files';
+import { readImagesFile, VariableFiles } from './stack-files';
 import { isUsageError, printError } from './usage';
 
 export type TrialValues = Pick<OptionValues<'plan'>, keyof typeof trial> & {
@@ -55,19 +59,36 @@ export interface Outcome {
   readonly tried?: readonly CompleteStack[] | undefined;
 }
 
+/** What `deploy` has read before its plan, so that the plan gets the very same. */
+export interface ReadInputs extends Pick<StackFiles, 'read' | 'stdin'> {
+  readonly cluster: ClusterView;
+  readonly variables: VariableFiles;
+}
+
 export const missingHelp = 'Give variables with --variables FILE. To go on with examples, add --assume.\n';
 
 /** Turns a command's options into the request for a trial. Throws if the swarm or a named file can't be read. */
-export async function readRequest({ stacks, shownPath, isForDocker }: OpenedArguments, values: TrialValues) {
+export async function readRequest(opened: OpenedArguments, values: TrialValues, known?: ReadInputs) {
+  const { stacks, shownPath, isForDocker } = opened;
   const profile = engineOf(values);
-  const env = variablesOf(values);
-  const cluster = await clusterOf(withProjectCluster(values, stacks[0]?.project), readClusterForTrial);
-  const outside = new OutsideFiles(values, (read) => reachesProxyFiles(cluster, read));
+  const variables = known?.variables ?? new VariableFiles(values);
+  const cluster =
+    known?.cluster ?? (await clusterOf(withProjectCluster(values, stacks[0]?.project), readClusterForTrial));
+  const outside = new OutsideFiles(values, (read) => reachesProxyFiles(cluster, read), known?.read);
   const { disk, onOutput } = outside;
 
   const request: RequestWithTrial = {
     cluster,
-    files: machineFiles(env, { read: outside.read, shownPath }),
+    files: machineFiles(
+      {},
+      {
+        read: outside.read,
+        shownPath,
+        variablesOf: variables.valuesOf,
+        cutVariablesOf: variables.cutOf,
+        ...(known && { stdin: known.stdin }),
+      },
+    ),
     imagesFile: values.images === undefined ? undefined : readImagesFile(values.images),
     engine: engineVersionOf(values),
     ignore: readIgnoredCodes(values.ignore),
@@ -78,13 +99,21 @@ export async function readRequest({ stacks, shownPath, isForDocker }: OpenedArgu
 }
 
 /** Analyses stacks with a trial, and returns what a report may show. Throws if a single named stack can't be read. */
-export async function tryOpened(opened: OpenedArguments, values: TrialValues, more: Partial<TrialRequest>) {
-  const { request, outside } = await readRequest(opened, values);
+export async function tryOpened(
+  opened: OpenedArguments,
+  values: TrialValues,
+  more: Partial<TrialRequest>,
+  known?: ReadInputs,
+) {
+  const { request, outside } = await readRequest(opened, values, known);
   const { cluster } = request;
   const project = opened.stacks[0]?.project;
 
   const progress = new Progress(opened.stacks.length);
-  const trial = { ...request.trial, ...more, onProgress: progress.onDeploy, onWait: progress.onWait };
+  const [firstFile] = opened.stacks[0]?.files ?? [];
+  const needsCommit = firstFile !== undefined && cluster?.records?.length && !known;
+  const commit = needsCommit ? await readCommitFor(path.dirname(firstFile), cluster) : {};
+  const trial = { ...request.trial, ...commit, ...more, onProgress: progress.onDeploy, onWait: progress.onWait };
   const whole = { ...request, trial };
   const compare = async () => (await import('./base')).analyseChange(opened, whole, values, outside);
   const change = values.base === undefined ? undefined : await progress.during(compare);
@@ -130,6 +159,7 @@ export async function tryOpened(opened: OpenedArguments, values: TrialValues, mo
   const { completed = [], nodeCount } = analysis.trial ?? {};
   const copy = { cluster, nodeCount, profile: profileOf(request), comparison: change?.base.title };
   const swarm = await swarmSentences(withProjectCluster(values, project), copy);
+  swarm.push(...describeRunningReleases(result.plans, cluster));
   if (edits?.commit) swarm.push(`Your uncommitted edits were also tried on a swarm that runs HEAD (${edits.commit}).`);
 
   return {

@@ -64,6 +64,8 @@ export interface Cause extends FileRules, CopyRules, SwarmRules {
   readonly level?: Level;
   /** The end of a plan's first line, after "but". The default is the title in lower case. */
   readonly clause?: string;
+  /** True if the first line has that clause even when the problem stops nothing. */
+  readonly isInHeadline?: true;
   /** True if it never changes the exit status of a plan. */
   readonly isRemark?: true;
   /** True for a doubt that nearly every plan has, so that a summary leaves it out. */

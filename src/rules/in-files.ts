@@ -31,6 +31,8 @@ export interface FileFacts {
   readonly dotEnv: DotEnv | undefined;
   /** True if the stack's deploy command loads that file. */
   readonly loadsDotEnv: boolean | undefined;
+  /** True if `swarmscope deploy` sends the stack, and not Docker. */
+  readonly isOwnDeployment: boolean | undefined;
   /** The absolute paths of the files that a checkout is meant to lack, such as those that Git ignores. */
   readonly meantAbsent: ReadonlySet<string> | undefined;
   /** True if the user named only the override file, and `baseFileOf` found its base. */

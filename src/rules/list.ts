@@ -51,6 +51,7 @@ import { unaskedRegistry } from './images/new-images';
 import { noDigest } from './images/no-digest';
 import { noImage } from './images/no-image';
 import { noRegistryAuth } from './images/no-registry-auth';
+import { oldBuild } from './images/old-build';
 import { privateImage } from './images/private-image';
 import { loginNotSent } from './images/registry-auth';
 import { ambiguousName } from './names/ambiguous-name';
@@ -217,9 +218,12 @@ import { restsOnExample } from './unchecked/stand-in';
 import { uncheckedChange } from './unchecked/unchecked-change';
 import { incompleteCopy } from './unchecked/uncopied';
 import { whatIfFailed } from './unchecked/what-if-failed';
+import { jobNotUndone } from './updates/job-not-undone';
 import { oldTask } from './updates/old-task';
+import { olderCommit } from './updates/older-commit';
 import { revertedChange } from './updates/reverted-change';
 import { rolledBack } from './updates/rolled-back';
+import { secondCopy } from './updates/second-copy';
 import { serviceStops } from './updates/service-stops';
 import { staleProxy } from './updates/stale-proxy';
 import { updateDeadlock } from './updates/update-deadlock';
@@ -444,6 +448,10 @@ export const families = {
     rolledBack,
     oldTask,
     revertedChange,
+    olderCommit,
+    secondCopy,
+    oldBuild,
+    jobNotUndone,
     staleProxy,
     updateOutage,
     serviceStops,

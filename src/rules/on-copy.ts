@@ -1,5 +1,7 @@
 // What a trial hands to the rules, and the problems that they make of it.
+
 import type { Service } from '../api';
+import { attempt } from '../api/errors';
 import type { Message } from '../formats/message';
 import { shortList } from '../observation/swarm-problem';
 import type { Problem } from '../problems/problem';
@@ -13,6 +15,8 @@ import type { FieldChange } from '../stack/compare/compare-stack';
 import type { LoadedStack } from '../stack/compose/load';
 import type { ResolveImage } from '../stack/deploy/deploy';
 import { taggedImage } from '../stack/deploy/image';
+import type { Commit, ReleaseRecord } from '../stack/releases/record';
+import { readRecords } from '../stack/releases/record';
 import type { Cause } from './cause';
 import { clauseOfCause } from './cause';
 
@@ -27,8 +31,19 @@ export interface CopyRules {
   readonly isAboutExistingData?: true;
 }
 
+/** What is known about a deployment besides its files. */
+export interface ReleaseInputs {
+  /** True if `swarmscope deploy` sends the stack, and not Docker. */
+  readonly isOwnDeployment?: boolean | undefined;
+  /** The variables whose values lack a part, because they refer to one that is unset or empty. */
+  readonly cutVariables?: readonly string[] | undefined;
+  /** The commit of the files, and those of the running releases that Git knows to come after it. */
+  readonly commit?: Commit | undefined;
+  readonly laterCommits?: readonly string[] | undefined;
+}
+
 /** The inputs of a change. Only a deployment has `stack`, `loaded` and `env`. */
-export interface ChangeInputs {
+export interface ChangeInputs extends ReleaseInputs {
   readonly stack?: string;
   readonly loaded?: LoadedStack;
   readonly env?: Readonly<Record<string, string>>;
@@ -68,7 +83,11 @@ export interface ChangeFacts extends ChangeInputs {
   readonly services: readonly TrialService[];
   readonly removed?: readonly Service[];
   /** The changed fields of each service. */
-  readonly edits?: readonly { readonly service: string; readonly fields: readonly FieldChange[] }[];
+  readonly edits?: readonly {
+    readonly service: string;
+    readonly change?: string;
+    readonly fields: readonly FieldChange[];
+  }[];
   /** All services of the copy right after the change, by name. */
   readonly written?: ReadonlyMap<string, StoredService>;
   /** The services that a route or a published port leads to. */
@@ -113,6 +132,10 @@ export const unprovenServices = (facts: ChangeFacts): TrialService[] => (facts.s
 /** Returns the swarm, if it is a real one. */
 export const realSwarmOf = ({ cluster, state, isTried }: ChangeFacts): ClusterView | undefined =>
   isTried && !state ? cluster : undefined;
+
+/** Returns the recorded releases of the deployed stack, the oldest first. `deploy` itself stops at a damaged record. */
+export const releasesOf = ({ givenCluster, stack = '' }: ChangeFacts): ReleaseRecord[] =>
+  attempt(() => readRecords(givenCluster?.records ?? [], stack)) ?? [];
 
 /** An open question about this change. */
 export const doubtOf = ({ code }: Pick<Cause, 'code'>, services: readonly string[], message: Message): Problem => ({

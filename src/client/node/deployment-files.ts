@@ -1,34 +1,21 @@
-// The files with the saved states of stacks. Specs may hold passwords, so only the user can read them.
-import fs from 'node:fs';
+// Finds the file in which release 0.8.0 has saved the earlier states of a stack.
+import fs from 'node:fs/promises';
 import path from 'node:path';
-import { writeWholeSync } from '../../simulation/engine/listeners/write-whole';
-import type { EngineClient } from '../engine-client';
+import type { SystemInfo } from '../../api';
 import { stateFolder } from './home';
 
-/** Returns the file of a stack. It goes by the swarm itself, as a context or an address may later lead to another one. */
-export async function openDeploymentFile(client: EngineClient, stack: string) {
-  const { ID, CreatedAt = '' } = (await client.system.info()).Swarm.Cluster ?? {};
-  if (!ID) throw new Error(`${client.transport.label}: this engine is not the manager of a swarm`);
-
+/** Returns undefined if there is none. The file goes by the swarm itself, and not by its context or address. */
+export async function readSavedStates({ Swarm }: SystemInfo, stack: string) {
+  const { ID, CreatedAt = '' } = Swarm.Cluster ?? {};
   // Simulated swarms with one seed share their ID.
   const swarm = encodeURIComponent(`${ID}-${Date.parse(CreatedAt) || 0}`);
   const file = path.join(stateFolder(), 'deployments', swarm, `${encodeURIComponent(stack)}.json`);
-  const fail = (verb: string, { code, message }: NodeJS.ErrnoException) =>
-    new Error(`can't ${verb} ${file}: ${code ?? message}. XDG_STATE_HOME chooses another folder for the saved states`);
 
-  return {
-    path: file,
-    read: () =>
-      fs.promises
-        .readFile(file, 'utf8')
-        .catch((error) => (error.code === 'ENOENT' ? undefined : Promise.reject(fail('read', error)))),
-    async write(text: string): Promise<void> {
-      try {
-        fs.mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 });
-        writeWholeSync(file, text, { mode: 0o600 });
-      } catch (error) {
-        throw fail('write', error as Error);
-      }
-    },
-  };
+  try {
+    return { path: file, text: await fs.readFile(file, 'utf8'), remove: () => fs.rm(file) };
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (code === 'ENOENT' || code === 'ENOTDIR') return undefined;
+    throw new Error(`can't read the saved states in ${file}: ${code ?? message}`);
+  }
 }

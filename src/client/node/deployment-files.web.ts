@@ -1,3 +1,2 @@
-/** A browser reaches no real swarm, and a simulated one has *Undo*. */
-export const openDeploymentFile = (): Promise<never> =>
-  Promise.reject(new Error('a browser can’t save a stack’s state'));
+/** A browser reaches no real swarm, and so has saved none of its states. */
+export const readSavedStates = async (): Promise<undefined> => undefined;

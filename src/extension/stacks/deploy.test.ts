@@ -8,6 +8,7 @@ import { ReadOnlyTransport } from '../../client/read-only-transport';
 import type { OpenSimulation } from '../../client/simulation';
 import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { readRecords } from '../../stack/releases/record';
 import { noConnections } from '../../views/connections/testing/no-connections';
 import { ClusterState } from '../../views/model/cluster-state';
 import { Session } from '../../views/session';
@@ -429,10 +430,8 @@ it.each([runHere, deploy])('Run and Deploy read a converted stack’s env file a
 });
 
 it('on a real swarm, Deploy saves the state, waits for a late crash, and its Revert restores the stack', async () => {
-  const { openHistory } = await import('./real-deployment');
   await app.client.lab.setClock({ paused: false });
-  const history = await openHistory(app.client, 'slow');
-  const statuses = async () => (await history.list()).map(({ status }) => status);
+  const statuses = async () => readRecords(await app.client.configs.list(), 'slow').map(({ result }) => result);
   const release = async (more: string) => {
     editor.files.set('/here/slow.yml', `services: {web: {image: "nginx:1.27"${more}}}`);
     editor.answers = ['Deploy', 'Revert'];
@@ -447,15 +446,14 @@ it('on a real swarm, Deploy saves the state, waits for a late crash, and its Rev
   editor.press = 'Revert…';
   editor.pressIn = 'slow_web';
   await release(', command: [sh, -c, "sleep 20; exit 3"]');
-  await expect.poll(statuses).toEqual(['succeeded', 'restored']);
+  await expect.poll(statuses).toEqual(['succeeded', 'failed', 'succeeded']);
   expect(editor.told.join()).not.toContain('slow is deployed');
   expect(editor.told.join()).toContain('The deployment of slow has failed. slow_web');
   expect((await app.client.services.inspect('slow_web')).Spec).toEqual(Spec);
 });
 
 it('a program’s deployment to a real swarm is saved too, and what it leaves half way is named and can be reverted', async () => {
-  const { openHistory, rollBack } = await import('./real-deployment');
-  const history = await openHistory(app.client, 'half');
+  const { rollBack } = await import('./real-deployment');
   const call = { ...byHand, file: vscode.Uri.file('/here/half.yml'), stack: 'half' };
   const networks = async () => (await app.client.networks.list()).map(({ Name }) => Name);
   const TaskTemplate = { ContainerSpec: { Image: 'nginx' } };
@@ -468,11 +466,10 @@ it('a program’s deployment to a real swarm is saved too, and what it leaves ha
   );
   editor.answers = [];
   await deploy(on('prod'), documents, call);
-  expect(editor.asked.at(-1)).toMatch(/The deployment of half from .* stopped half way/);
+  expect(editor.asked.at(-1)).toMatch(/Release 1 of half has stopped half way/);
 
   expect(await networks()).toContain('half_default');
   editor.answers = ['Revert'];
-  await rollBack(on('prod'), { client: app.client, history, registryAuth: () => undefined }, (await history.latest())!);
-  await told('The deployment of half is reverted.');
-  expect(await networks()).not.toContain('half_default');
+  await rollBack(on('prod'), { client: app.client, stack: 'half', registryAuth: () => undefined }, 1);
+  await expect.poll(networks).not.toContain('half_default');
 });

@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import type { EngineClient } from '../../client/engine-client';
 import type { LoadedStack, StackHost } from '../../stack';
 import { beforeDeploy } from '../../stack';
-import { imagesOf } from '../../stack/change/registry';
+import { imagesOf, resolveImages } from '../../stack/change/registry';
 import { findDefaultedValues } from '../../stack/change/unset-uses';
 import type { DeployedService } from '../../stack/deploy/deploy';
 import { unsetVariables } from '../../trials/plan/unset-variables';
@@ -19,11 +19,10 @@ import type { StackCall } from './call';
 import { chooseStack } from './choose-stack';
 import { settleVariables } from './choose-variables';
 import type { Deployment, DeployResult } from './deployment';
-import { deploymentClient, deploymentIntent } from './deployment';
-import { baseName, loadFile, readConverted, throwRefusal, usesVariables } from './files';
-import { openHistory } from './real-deployment';
+import { deploymentClient, deploymentIntent, prepareStack } from './deployment';
+import { baseName, loadDeployable, throwRefusal, usesVariables } from './files';
 import { snapshotStack } from './restore';
-import { deployUnasked } from './send-deployment';
+import { deployUnasked, servicesOfStack } from './send-deployment';
 
 export type { DeployResult };
 
@@ -59,8 +58,7 @@ export async function deploy(
   const defaultedIn = defaultsFinder(app, client, stack);
   const variables = await (asks ? settleVariables(store, chosen, swarm, defaultedIn) : store.usable(chosen, swarm));
   if (!variables) return undefined;
-  const { env, read } = prepared ?? (await readConverted(chosen, variables.env));
-  const loaded = prepared?.loaded ?? (await loadFile(chosen, env, read));
+  const { env, read, loaded } = prepared ?? (await loadDeployable(chosen, variables.env));
   await throwRefusal(loaded, env);
   if (swarm.name !== undefined && call.isProgram && !call.allowUnset) {
     const defaulted = (await defaultedIn(loaded, env)).map(({ variable }) => variable);
@@ -89,12 +87,13 @@ export async function deploy(
 }
 
 async function deployForProgram(app: App, deployment: Deployment, waits = false): Promise<DeployResult> {
-  const { client, stack, loaded, read, prune, registryAuth, createsFolders = false } = deployment;
-  const history = app.real === undefined ? undefined : await openHistory(client, stack);
+  const { client, stack, loaded, registryAuth } = deployment;
   await deployment.onSent();
 
-  const inputs = { config: loaded.config, stack, read, prune, registryAuth, createsFolders };
-  const services = await deployUnasked(app, { client, history }, inputs, waits);
+  const registry =
+    app.real === undefined ? undefined : await resolveImages(client, imagesOf(loaded.config), registryAuth);
+  const change = await prepareStack(app, deployment, await servicesOfStack(client, stack), registry);
+  const services = await deployUnasked(app, client, change, waits);
   return { stack, services: services.map(({ name }) => name) };
 }
 

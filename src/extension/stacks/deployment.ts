@@ -8,8 +8,7 @@ import { shortName, stackLabel } from '../../stack';
 import type { RegistryAnswers } from '../../stack/change/registry';
 import { imagesOf, resolveImages } from '../../stack/change/registry';
 import type { DeployedService } from '../../stack/deploy/deploy';
-import type { History, SavedState } from '../../trials/deploy/history';
-import { servicesOfStack } from '../../trials/deploy/send';
+import type { ReleaseRecord } from '../../stack/releases/record';
 import type { JudgedPlan } from '../../trials/plan/plan';
 import type { AppliedChange } from '../../trials/run/prepared/apply';
 import { describeStep } from '../../trials/run/prepared/apply';
@@ -31,9 +30,9 @@ import { followChange } from '../ui/convergence';
 import { notifyProgress } from '../ui/notify';
 import type { ChosenStack } from './choose-stack';
 import { baseName, usesVariables } from './files';
-import { describeHalfWay, openHistory, rollBack } from './real-deployment';
-import type { EditorDialogs } from './send-deployment';
-import { startDeployment } from './send-deployment';
+import { describeHalfWay, prepareRelease, rollBack } from './real-deployment';
+import type { EditorDialogs, StackChange } from './send-deployment';
+import { servicesOfStack, startDeployment } from './send-deployment';
 
 export interface DeployResult {
   readonly stack: string;
@@ -73,10 +72,11 @@ export function planDeployment(
   inputs: StackInputs,
   registry: RegistryAnswers | undefined,
   copy: CopyOptions,
+  isOwnDeployment = false,
 ): Promise<JudgedPlan> {
   const { file, variables, read, prune } = inputs;
   // A deployment sends the files as they are, also their placeholders.
-  const evidence = { level: 'stated', source: 'argument', isVerbatim: true } as const;
+  const evidence = { level: 'stated', source: 'argument', isVerbatim: true, isOwnDeployment } as const;
 
   return trials.run('planForPage', {
     ...editorInputs([{ ...sourceOf(inputs, variables), evidence }], file),
@@ -90,23 +90,43 @@ export function planDeployment(
   });
 }
 
+/** Only a real swarm gets a release. The simulation deploys as Docker does, and can go back in time. */
+export function prepareStack(
+  app: App,
+  deployment: Deployment,
+  running: readonly Service[],
+  registry: RegistryAnswers | undefined,
+): Promise<StackChange<DeployedService[]>> {
+  if (app.real !== undefined) return prepareRelease(deployment, registry ?? new Map());
+
+  const { client, stack, loaded, read, prune, registryAuth, createsFolders = false } = deployment;
+  return prepareDeployment(client, {
+    config: loaded.config,
+    stack,
+    read,
+    prune,
+    registryAuth,
+    createsFolders,
+    running,
+  });
+}
+
 export async function proposeDeployment(
   app: App,
   deployment: Deployment,
   running: readonly Service[],
   registry: RegistryAnswers | undefined,
 ): Promise<Proposal<DeployedService[]>> {
-  const { client, files, stack, loaded, variables, read, prune, registryAuth, createsFolders = false } = deployment;
-  const { config } = loaded;
-  const inputs = { config, stack, read, prune, registryAuth, createsFolders, running, registry };
-  const change = await prepareDeployment(client, inputs);
-  const warning = app.real === undefined ? undefined : await describeHalfWay(client, stack, running);
+  const { files, stack, loaded, variables } = deployment;
+  const change = await prepareStack(app, deployment, running, registry);
+  const { config } = change.real?.release.loaded ?? loaded;
+  const warning = change.real && describeHalfWay(change.real.release.history);
 
   return {
     change,
     ...(warning && { warning }),
     changes: (cluster) => deploymentChanges(change.steps, { ...cluster, services: running }, config, stack),
-    forecast: (copy) => planDeployment(deployment, registry, copy),
+    forecast: (copy) => planDeployment(deployment, registry, copy, change.real !== undefined),
     notes: [t('Files: {0}', files.map(shownPath).join(', ')), ...(usesVariables(loaded) ? [variables.title] : [])],
   };
 }
@@ -129,10 +149,7 @@ export function deploymentIntent(app: App, deployment: Deployment): Intent<Deplo
       const prune = deployment.prune ?? (await askPrune(deployment, running));
       return prune === undefined ? undefined : proposeDeployment(app, { ...deployment, prune }, running, registry);
     },
-    async send(change) {
-      const history = isReal ? await openHistory(client, stack) : undefined;
-      return startDeployment(app, { client, history }, change, deploymentDialogs(app, deployment, title, history));
-    },
+    send: (change) => startDeployment(app, client, change, deploymentDialogs(app, deployment, title)),
     done(applied) {
       if (applied.sent.length === 0 && !isCancelled(applied)) throwUnlessComplete(app, applied);
       return { stack, services: isComplete(applied) ? applied.result.map(({ name }) => name) : [] };
@@ -157,10 +174,9 @@ function deploymentDialogs(
   app: App,
   { client, stack, registryAuth, onSent, onReady }: Deployment,
   title: string,
-  history: History | undefined,
 ): EditorDialogs<DeployedService[]> {
-  const revertTo = (saved: SavedState | undefined) =>
-    history && saved && (() => rollBack(app, { client, history, registryAuth }, saved));
+  const revertTo = (saved: ReleaseRecord | undefined) =>
+    saved && (() => rollBack(app, { client, stack, registryAuth }, saved.number));
 
   return {
     async showSending(send) {
@@ -187,7 +203,10 @@ function deploymentDialogs(
         ids.length === 1
           ? t('The stack {0} is deployed: its service is ready.', stack)
           : t('The stack {0} is deployed: {1} services are ready.', stack, ids.length);
-      const onRealSwarm = history && { isThorough: true, failed: t('The deployment of {0} has failed.', stack) };
+      const onRealSwarm = app.real !== undefined && {
+        isThorough: true,
+        failed: t('The deployment of {0} has failed.', stack),
+      };
       return followChange(app, ids, title, { done, revert: revertTo(saved), ready: onReady, ...onRealSwarm });
     },
   };

@@ -8,7 +8,7 @@ import { runningScheme } from '../stack-files/documents';
 import { notify } from '../ui/notify';
 import type { StackCall } from './call';
 import { chooseStack } from './choose-stack';
-import { baseName, loadFile, throwRefusal } from './files';
+import { baseName, loadDeployable, throwRefusal } from './files';
 
 /** Shows a diff between a stack file and the same file with the deployed values. */
 export class StackDifferences implements vscode.TextDocumentContentProvider, vscode.Disposable {
@@ -32,8 +32,7 @@ export class StackDifferences implements vscode.TextDocumentContentProvider, vsc
 
     const { stack } = chosen;
     const [file] = chosen.files;
-    const { env } = await this.documents.variables.usable(chosen);
-    const loaded = await loadFile(chosen, env);
+    const { loaded, env } = await loadDeployable(chosen, (await this.documents.variables.usable(chosen)).env);
     await throwRefusal(loaded, env);
     const text = runningText(await readCluster(this.app.client), loaded, stack);
     const isSame = text === loaded.sources[0]!.document.text;

@@ -1,8 +1,8 @@
 import * as path from 'node:path';
-import { memoize } from 'es-toolkit/function';
 import * as vscode from 'vscode';
+import type { DeployableStack } from '../../deploy/load/load';
+import { loadForDeployment } from '../../deploy/load/load';
 import { formatMessage } from '../../formats/message';
-import { ConvertedVariables } from '../../from-compose/converted-variables';
 import type { LoadedStack } from '../../stack';
 import { beforeDeploy, readStack } from '../../stack';
 import { variablesIn } from '../../stack/compose/template';
@@ -89,19 +89,17 @@ export function loadFile(
   return readStack(files.map(pathOfUri), { folder: path.dirname(pathOfUri(files[0])), env, read });
 }
 
-/** Returns the variables and the reader with which a converted stack gets its env files as Compose reads them. */
-export async function readConverted(
+/** Reads a stack as `swarmscope deploy` does, with the variables that a converted stack defines. */
+export function loadDeployable(
   source: StackSource,
-  given: Readonly<Record<string, string>>,
+  env: Readonly<Record<string, string>>,
   read = readerFor(originOf(source).file),
-) {
+): Promise<DeployableStack> {
   const { files } = originOf(source);
-  const converted = new ConvertedVariables(memoize(read));
-  const paths = files.map(pathOfUri);
   const roots = vscode.workspace.workspaceFolders?.map(({ uri }) => pathOfUri(uri)) ?? [];
   const folder = roots.find((root) => isInFolder(root, pathOfUri(files[0]))) ?? path.dirname(pathOfUri(files[0]));
 
-  return { env: await converted.addTo(paths, { folder, env: given }), read: converted.read };
+  return loadForDeployment(files.map(pathOfUri), { folder, env, read });
 }
 
 export const usesVariables = (loaded: LoadedStack): boolean =>

@@ -28,7 +28,7 @@ import type { PlannedDeployment } from './deploy';
 import { deployPlanned } from './deploy';
 import type { Deployment, StackInputs } from './deployment';
 import { deploymentClient, planDeployment, proposeDeployment } from './deployment';
-import { baseName, fileBeside, loadFile, readConverted, usesVariables } from './files';
+import { baseName, fileBeside, loadDeployable, loadFile, usesVariables } from './files';
 import type { PlanLayout } from './model/plan-layout';
 import { planPage } from './model/plan-page';
 import { planCluster } from './plan-cluster';
@@ -37,6 +37,12 @@ import { reportWaitIn } from './trial-progress';
 
 /** One file can serve several stacks, and each has its own plan. */
 const keyOf = ({ file, stack }: Pick<ChosenStack, 'file' | 'stack'>): string => `${stack} ${file.toString()}`;
+
+const loadWritten = async (chosen: ChosenStack, env: StackInputs['variables']['env'], read: StackInputs['read']) => ({
+  env,
+  read,
+  loaded: await loadFile(chosen, env, read),
+});
 
 type Watcher = Pick<CopyOptions, 'signal' | 'onWait'>;
 
@@ -79,11 +85,10 @@ export class StackPlans implements vscode.Disposable {
     }
     const inputs = new PlanInputs(this.app, this.documents.variables, chosen, variables, target);
     // A page's *Deploy* sends what the plan has read. A comparison reads both of its sides as they are written.
-    const { env, read } =
+    const { env, read, loaded } =
       target.base === undefined
-        ? await readConverted(chosen, variables.env, inputs.read)
-        : { env: variables.env, read: memoize(inputs.read) };
-    const loaded = await loadFile(chosen, env, read);
+        ? await loadDeployable(chosen, variables.env, inputs.read)
+        : await loadWritten(chosen, variables.env, memoize(inputs.read));
     const files = { ...chosen, loaded, variables: { ...variables, env }, read, prune: call.prune };
     const title = t('Testing the stack {0} on a copy of the swarm', stack);
     const planned = await notifyProgress({ title, cancellable: true }, async (progress, signal) => {
@@ -135,7 +140,7 @@ export class StackPlans implements vscode.Disposable {
     if (!registryAuth) return undefined;
 
     const registry = app.real === undefined ? undefined : await resolveImages(client, images, registryAuth, signal);
-    const plan = await planDeployment(files, registry, copy);
+    const plan = await planDeployment(files, registry, copy, app.real !== undefined);
     if (!deploys || signal.aborted || beforeDeploy(loaded).refusal !== undefined) return { plan };
 
     const onSent = () => this.documents.names.remember(files, stack, swarm);

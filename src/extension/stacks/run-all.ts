@@ -12,6 +12,7 @@ import { confineToRepository } from '../../trials/analysis/node-paths';
 import { withExpandedPaths } from '../../trials/complete/fitting/path-templates';
 import { missingPrerequisites } from '../../trials/complete/fitting/prerequisites';
 import type { UnreadStack } from '../../trials/complete/repository/complete-stacks';
+import { prepareDeployment } from '../../trials/run/prepared/deployment';
 import { t } from '../../views/model/l10n';
 import { editorInputs, sourcesOf } from '../analysis/inputs';
 import { requestFor, withoutDescribedSwarm } from '../analysis/model/request';
@@ -34,7 +35,7 @@ import { throwRefusal } from './files';
 import { chooseVersion, rehearseStacks } from './run-all-rehearsal';
 import { askInForm } from './run-form/panel';
 import type { Field } from './run-form/protocol';
-import { deployUnasked } from './send-deployment';
+import { deployUnasked, servicesOfStack } from './send-deployment';
 
 export interface RunAllResult {
   /** The deployed stacks, in their order. */
@@ -180,7 +181,9 @@ async function deployAll(
       progress.report({ message: stack, increment: 100 / stacks.length });
       try {
         const config = asRehearsed(loaded.config, stack, rehearsal);
-        const sent = await deployUnasked(app, { client }, { config, stack, read, createsFolders: true });
+        const running = await servicesOfStack(client, stack);
+        const change = await prepareDeployment(client, { config, stack, read, running, createsFolders: true });
+        const sent = await deployUnasked(app, client, change);
 
         ids.push(...sent.map(({ id }) => id));
         deployed.push(stack);

@@ -15,7 +15,7 @@ import { isSecretName } from './choose-variables';
 import type { DeployResult } from './deploy';
 import { deploy } from './deploy';
 import type { StackOrigin } from './files';
-import { baseName, pathOfUri, readConverted, throwRefusal } from './files';
+import { baseName, loadDeployable, pathOfUri, throwRefusal } from './files';
 import { askInForm } from './run-form/panel';
 
 /**
@@ -112,7 +112,7 @@ async function loadCompleted(
 ): Promise<CompleteStack> {
   return completeStack(
     origin.files.map(pathOfUri),
-    { folder: path.dirname(pathOfUri(origin.file)), ...(await readConverted(origin, env)) },
+    { folder: path.dirname(pathOfUri(origin.file)), ...(await loadDeployable(origin, env)) },
     { fillsGaps: true, fillsAll, readsDotEnv: false },
   );
 }

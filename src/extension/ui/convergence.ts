@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { EngineApiError, isRefusal } from '../../client/transport';
-import type { WaitOutcome } from '../../trials/deploy/deploy';
+import type { WaitOutcome } from '../../deploy/deploy';
 import type { FollowOptions, FollowResult } from '../../views/model/follow';
 import { followServices } from '../../views/model/follow';
 import { t } from '../../views/model/l10n';

@@ -1,106 +1,126 @@
-// Reads the stacks once, plans them on a copy of the swarm, and keeps all that their deployment sends.
+// Reads the stated stacks once, makes their releases, and plans those on a copy of the swarm.
+
+import { memoize } from 'es-toolkit/function';
 import { userLogins } from '../../client/node/user-logins';
 import { emptyLogin } from '../../client/registry-login';
-import type { RegistryAnswer, RegistryAnswers } from '../../stack/change/registry';
-import { imagesOf } from '../../stack/change/registry';
-import { stackLabel } from '../../stack/convert/namespace';
-import { taggedImage } from '../../stack/deploy/image';
-import type { CompletedStack } from '../../trials/analysis/analysis';
-import { reportOfFolder } from '../../trials/report/of-folder';
-import { reportOfPlan } from '../../trials/report/of-plan';
-import type { DeploymentInputs } from '../../trials/run/prepared/deployment';
-import { openForTrial } from '../open';
-import { skippedFiles } from '../plans/basis';
-import { askRegistries } from '../plans/registries';
-import { shownPath } from '../project';
+import { findOldBuilds } from '../../deploy/builds';
+import { loadForDeployment } from '../../deploy/load/load';
+import { addProblems, prepareForPlan } from '../../deploy/plan';
+import type { FileRelease, ReleaseSettings } from '../../deploy/release';
+import { makeRelease } from '../../deploy/release';
+import { imagesOf, resolveImages } from '../../stack/change/registry';
+import type { OpenedStack } from '../../stack/project/open';
+import { openProject } from '../../stack/project/open';
+import { encodeRecord } from '../../stack/releases/record';
+import { reportOfRelease } from '../../trials/report/of-release';
+import { registriesWithLogin } from '../plans/registries';
+import { readCommitFor } from '../plans/releases';
+import { projectDisk } from '../project';
+import { stackFiles, VariableFiles } from '../stack-files';
 import { tryOpened } from '../try-stack';
-import type { Run } from './run';
-import { printReport, tell } from './run';
+import { readLogins, readSwarm } from './reading';
+import type { ShownRequest } from './request';
+import type { Run, Values } from './run';
+import { printReport } from './run';
 
-/** Prints the plan. Throws if a stack can't be read, or if the plan rests on an input that we have invented. */
-export async function planDeployments(run: Run, paths: readonly string[]) {
-  const { values, gate } = run;
+/** Throws if a file can't be read. */
+export async function loadStacks({ stacks, shownPath }: ShownRequest, values: Values) {
+  const from = { ...stackFiles.from({}), read: memoize(stackFiles.read) };
+  const variables = new VariableFiles(values);
+
+  const loaded = [];
+  for (const stated of stacks) {
+    const env = variables.valuesOf(stated);
+    const files = await loadForDeployment(stated.files.map(shownPath), { ...from, env });
+    loaded.push({ stated, files: { ...files, cutVariables: [...files.cutVariables, ...variables.cutOf(stated)] } });
+  }
+  return { stacks: loaded, inputs: { ...from, variables }, shownPath };
+}
+
+export type LoadedStacks = Awaited<ReturnType<typeof loadStacks>>;
+
+/** Prints the plan, and returns the releases in the order in which they can be deployed. */
+export async function planReleases(
+  run: Run,
+  { stacks, inputs, shownPath }: LoadedStacks,
+  refusedSecrets: ReadonlySet<string>,
+) {
+  const { client, values, gate } = run;
+  const { histories, builds, session, cluster } = await readSwarm(
+    run,
+    stacks.map(({ stated }) => stated.name),
+  );
+
+  const images = stacks.flatMap(({ files }) => imagesOf(files.loaded.config));
   const withRegistryAuth = values['with-registry-auth'] === true;
-  const resolveImage = values['resolve-image'];
-  const answers = new Map<string, RegistryAnswer>();
+  const findLogin = withRegistryAuth ? await readLogins(images) : undefined;
+  const resolveImage = values['resolve-image'] ?? 'always';
+  const registry = await resolveImages(client, images, (image) => findLogin?.(image));
+  const { commit, laterCommits } = await readCommitFor(stacks[0]?.files.loaded.folder ?? '.', cluster);
+  const loginOf = findLogin && ((image: string) => findLogin(image) ?? emptyLogin);
+  const settings: ReleaseSettings = {
+    prune: values.prune === true,
+    resolveImage,
+    registry,
+    loginOf,
+    commit,
+    refusedSecrets,
+  };
 
-  const opened = await openForTrial(values, paths);
-  const { plans, unread, unsure, correction, basis, tried, cluster } = await tryOpened(
+  const releases = new Map<string, FileRelease>();
+  for (const [at, { stated, files }] of stacks.entries()) {
+    const history = histories[at];
+    if (history) releases.set(stated.name, await makeRelease(files, history, settings));
+  }
+
+  // The rules also have to know the releases that this run records first.
+  const unwritten = histories.flatMap((history) => history.unwritten).map((record) => ({ Spec: encodeRecord(record) }));
+  const withRecords = { ...cluster, records: [...(cluster.records ?? []), ...unwritten] };
+  const opened = { stacks: await openForPlan(stacks), neighbours: [], folders: [], shownPath };
+  const {
+    plans: tried,
+    unread,
+    basis,
+  } = await tryOpened(
     opened,
     { ...values, gate },
     {
-      prune: values.prune,
       resolveImage,
       withRegistryAuth,
+      commit,
+      laterCommits,
       showValues: values['show-values'],
-      async askRegistries(stacks, swarm) {
-        const asked = await askRegistries(stacks, values, swarm);
-        // An unsure file has a later trial of its own, by which time a tag may have moved.
-        for (const [image, answer] of asked.registry ?? []) if (!answers.has(image)) answers.set(image, answer);
-        return { ...asked, registry: answers };
-      },
+      prepared: prepareForPlan([...releases.values()]),
+      askRegistries: async () => ({ registry, logins: await registriesWithLogin(images, userLogins()) }),
     },
+    { ...inputs, cluster: withRecords },
   );
   if (unread.length > 0) throw new Error(unread.map(({ stack, error }) => `${stack}: ${error}`).join('\n'));
 
-  const [first, second] = plans;
-  const isVerbose = values.verbose;
-  const skipped = skippedFiles(opened.folders);
-  printReport(
-    run,
-    first && !second && opened.folders.length === 0
-      ? reportOfPlan(first, { basis, isVerbose, givesReasons: isVerbose })
-      : reportOfFolder(plans, { basis, isVerbose, unsure, correction, skipped, runningWithoutFile: [] }),
-  );
-  tell(
-    ...unsure.map(({ files }) => `${files.join(' + ')} may be no stack of this swarm. To deploy it, name the file.`),
-  );
-  if (!first) throw new Error('found no stack that is surely meant for this swarm, so nothing was sent');
-
-  const services = cluster?.services ?? [];
-  const registry = answersForDocker(answers, withRegistryAuth);
-  const deployments: DeploymentInputs[] = [];
-  for (const plan of plans) {
-    const complete = tried.find(({ stack, isNeighbour }) => stack === plan.stack && !isNeighbour);
-    if (!complete) throw new Error(`the stack ${plan.stack} wasn't tried`);
-    refuseExamples(complete);
-
-    const { stack, loaded, read } = complete;
-    const loginOf = withRegistryAuth ? await readLogins(imagesOf(loaded.config)) : undefined;
-    deployments.push({
-      stack,
-      read,
-      registry,
-      resolveImage,
-      config: loaded.config,
-      // The project's own deploy command may prune too.
-      prune: values.prune || plan.services?.some(({ change }) => change === 'remove'),
-      running: services.filter(({ Spec }) => Spec.Labels?.[stackLabel] === stack),
-      registryAuth: loginOf && ((image) => loginOf(image) ?? emptyLogin),
-    });
+  const planned = [];
+  for (const plan of tried) {
+    const release = releases.get(plan.stack);
+    if (!release) throw new Error(`the plan has tried ${plan.stack}, which isn't deployed`);
+    planned.push({ release, plan: addProblems(plan, await findOldBuilds(client, release, settings, builds), gate) });
   }
-  return { plans, services, deployments };
+  if (planned.length < releases.size) throw new Error('the plan has left out a stack, so nothing was sent');
+
+  const plans = planned.map(({ plan }) => plan);
+  printReport(run, reportOfRelease(plans, { basis, isVerbose: values.verbose }));
+  return { planned, session };
 }
 
-function refuseExamples({ stack, examples }: CompletedStack): void {
-  const invented = [...examples.variables, ...examples.files.map(shownPath)];
-  if (invented.length > 0)
-    throw new Error(`the plan of ${stack} used examples for ${invented.join(', ')}. Give their real values`);
-}
+/** The plan judges exactly the stated stacks. It may learn about their images from the project's Dockerfiles. */
+async function openForPlan(stacks: LoadedStacks['stacks']): Promise<OpenedStack[]> {
+  const [first] = stacks;
+  const found = first && (await openProject({ exactFiles: first.stated.files, name: first.stated.name }, projectDisk));
+  const evidence = { level: 'stated', source: 'argument', isVerbatim: true } as const;
 
-/** Returns the answers that the plan has assumed for a deployment with or without the user's logins. */
-function answersForDocker(answers: RegistryAnswers, withRegistryAuth: boolean): RegistryAnswers {
-  function adapt(answer: RegistryAnswer): RegistryAnswer {
-    if (withRegistryAuth) return answer.kind === 'unknown' ? { ...answer, isDenied: false } : answer;
-    return answer.kind === 'found' && answer.needsLogin ? { kind: 'unknown', why: 'no login', isDenied: true } : answer;
-  }
-  return new Map([...answers].map(([image, answer]) => [image, adapt(answer)]));
-}
-
-/** Returns the user's login for each of these images. Throws if one can't be read. */
-export async function readLogins(images: readonly string[]): Promise<(image: string) => string | undefined> {
-  const lookUp = userLogins();
-  const logins = new Map<string, string | undefined>();
-  for (const image of images) logins.set(taggedImage(image), (await lookUp(image))?.auth);
-  return (image) => logins.get(taggedImage(image));
+  return stacks.map(({ stated }) => ({
+    ...stated,
+    evidence,
+    project: found?.stacks[0]?.project,
+    isNamed: true,
+    isExact: true,
+  }));
 }

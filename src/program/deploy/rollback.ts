@@ -1,28 +1,30 @@
-// Returns a stack to a saved state: it plans, asks, sends and waits as a deployment does.
+// Returns a stack to an earlier release: it plans, asks, sends and waits as a deployment does.
 import { profileFor } from '../../api';
+import { findLostBuilds } from '../../deploy/builds';
+import { listRollbackFacts, planRollback } from '../../deploy/plan-rollback';
+import type { RollbackTarget } from '../../deploy/rollback';
+import { findTarget, makeRollback, needsLogins } from '../../deploy/rollback';
+import { english } from '../../formats/message';
 import type { Gate } from '../../problems/gate';
-import { stops } from '../../problems/judgement';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { imageOf } from '../../stack/change/specs';
+import { describeRecord } from '../../stack/releases/words';
 import { withoutPrivateValues } from '../../stack/snapshot/private-values';
-import { readCluster } from '../../stack/snapshot/read-swarm';
-import type { History, SavedState } from '../../trials/deploy/history';
-import { describeTime } from '../../trials/deploy/history';
-import { planRollback } from '../../trials/deploy/plan-rollback';
-import type { Rollback } from '../../trials/deploy/rollback';
-import { prepareRollback } from '../../trials/deploy/rollback';
-import { reportOfPlan } from '../../trials/report/of-plan';
+import { reportOfRelease } from '../../trials/report/of-release';
 import { isPassedOn } from '../passed-on';
 import { Progress } from '../plans/progress';
+import { printError } from '../usage';
 import { getConsent } from './consent';
-import { readLogins } from './plan';
+import { readLogins, readSwarm, withFreshPlans } from './reading';
 import type { Run } from './run';
 import { printReport, rollbackCommand, swarmName, tell } from './run';
 import { deployWithOutput, exitStatuses } from './send';
 
 interface RollbackRequest {
-  readonly history: History;
-  readonly state: SavedState;
+  readonly stack: string;
+  readonly to: RollbackTarget;
+  /** The number of this run's own release. If it is set, no other one is taken back. */
+  readonly own?: number;
   readonly gate: Gate;
   readonly isAgreed: boolean;
   readonly urls: readonly URL[];
@@ -30,52 +32,64 @@ interface RollbackRequest {
 
 /** Returns the exit status. */
 export async function rollBack(run: Run, request: RollbackRequest): Promise<number> {
-  const { client, values } = run;
-  const { history, state, urls } = request;
-  const { stack } = history;
-  const before = `its state before the deployment of ${describeTime(state)}`;
-  const command = rollbackCommand(run, stack);
+  // A second plan must not take back the release that has come between.
+  let newest = request.own;
+  const check = (number: number | undefined) => {
+    newest ??= number;
+    return typeof request.to === 'number' || number === newest;
+  };
 
-  const images = state.running.map(({ TaskTemplate }) => imageOf(TaskTemplate));
-  const loginOf = state.sendsLogins || values['with-registry-auth'] ? await readLogins(images) : undefined;
-  const rollback = await prepareRollback(client, stack, state, { loginOf });
-  if (!(await planAndAsk(run, request, rollback, `Return ${stack} on ${swarmName(run)} to ${before}?`))) {
+  try {
+    return await withFreshPlans(() => planAndSend(run, request, check));
+  } catch (error) {
+    if ((error as Error).name !== 'NoWayBack') throw error;
+    printError((error as Error).message);
+    return 1;
+  }
+}
+
+async function planAndSend(run: Run, request: RollbackRequest, isStillNewest: (number?: number) => boolean) {
+  const { client, values } = run;
+  const { stack, gate, isAgreed, urls } = request;
+  const {
+    cluster,
+    histories: [history],
+    session,
+  } = await readSwarm(run, [stack]);
+  if (!history || !isStillNewest(history.records.at(-1)?.number)) {
+    printError(`another client has changed ${stack} meanwhile, so nothing was taken back`);
+    return 1;
+  }
+
+  const target = findTarget(history, request.to);
+  const sendsLogins = values['with-registry-auth'] ?? needsLogins(history, target);
+  const loginOf = sendsLogins
+    ? await readLogins(target.services.map(({ TaskTemplate }) => imageOf(TaskTemplate)))
+    : undefined;
+  const release = makeRollback(history, target, loginOf);
+  const change = await release.prepare(client);
+
+  const facts = listRollbackFacts(release, change, await findLostBuilds(client, release));
+  const copy = { cluster, host: nodeTimers, profile: profileFor(cluster.engine) };
+  const plan = await new Progress(1).during(() => planRollback(facts, gate, copy), 'Planning the rollback…');
+  run.judgements.push(...plan.judgements);
+
+  const goal = target.number === 0 ? 'the time before its first release' : english(describeRecord(target));
+  const shown = isPassedOn(values) ? withoutPrivateValues(plan, { swarm: cluster, specs: target.services }) : plan;
+  const basis = { swarm: [`It returns to ${goal}.`], stacks: [] };
+  const report = reportOfRelease([shown], { basis, isVerbose: values.verbose });
+  printReport(run, { ...report, title: `Plan for the rollback of stack ${stack}` });
+
+  const command = rollbackCommand(run, stack, target.number || undefined);
+  const question = `Return ${stack} on ${swarmName(values)} to ${goal}?`;
+  if (!(await getConsent(run, { plans: [plan], gate, question, isAgreed }))) {
     tell(`${stack} was not rolled back. The command for that is:`, `  ${command}`);
     return 1;
   }
 
-  const { outcome, kept } = await deployWithOutput(run, { history, change: rollback.change, restores: state, urls });
-  if (outcome === 'stopped') {
-    tell(`The rollback of ${stack} is unfinished. To finish it, run: ${command}`);
-    return 1;
-  }
-
-  tell(
-    ...kept.map(({ kind, name }) => `The new ${kind.slice(0, -1)} ${name} stays, as it is in use or can't be removed.`),
-    outcome === 'failed' ? `${stack} has the specs of ${before}, but it isn't well.` : `${stack} is back at ${before}.`,
-  );
+  const { outcome } = await deployWithOutput(run, { session, release, change, urls, planned: plan.judgements });
+  if (outcome === 'stopped') tell(`The rollback of ${stack} is unfinished. To finish it, run:`, `  ${command}`);
+  if (outcome === 'failed') tell(`${stack} has the specs of ${goal}, but it isn't well.`);
+  if (outcome === 'well' || outcome === 'unchanged') tell(`${stack} is back at ${goal}.`);
   return exitStatuses[outcome];
-}
-
-async function planAndAsk(run: Run, request: RollbackRequest, rollback: Rollback, question: string) {
-  const { history, state, gate, isAgreed } = request;
-  const { stack } = history;
-  const notes = state.created.map(
-    ({ kind, name }) => `This removes the ${kind.slice(0, -1)} ${name}, unless it is in use.`,
-  );
-  if (rollback.change.steps.length === 0) {
-    tell(`The services of ${stack} already have their earlier specs.`, ...notes);
-    return getConsent(run, { plans: [], services: [], gate, question, isAgreed });
-  }
-
-  const cluster = await readCluster(run.client);
-  const copy = { cluster, host: nodeTimers, profile: profileFor(cluster.engine) };
-  const plan = await new Progress(1).during(() => planRollback(stack, rollback, gate, copy), 'Planning the rollback…');
-  run.judgements.push(...plan.judgements);
-
-  const shown = isPassedOn(run.values) ? withoutPrivateValues(plan, { swarm: cluster, specs: state.running }) : plan;
-  const report = reportOfPlan(shown, { isVerbose: run.values.verbose });
-  printReport(run, { ...report, title: `Plan for the rollback of stack ${stack}` });
-  if (!plan.judgements.some(stops)) tell(...notes);
-  return getConsent(run, { plans: [plan], services: [], gate, question, isAgreed });
 }

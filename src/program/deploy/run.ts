@@ -1,14 +1,14 @@
 // What the steps of one run of `deploy` share, and how they talk to the user.
-import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { EngineClient } from '../../client/engine-client';
-import { openDeploymentFile } from '../../client/node/deployment-files';
 import { redactedHost } from '../../client/node/endpoint';
+import type { Clock } from '../../deploy/election';
+import type { OwnRecord } from '../../deploy/recording';
 import { breakLongLines } from '../../formats/long-lines';
 import { escapeCiCommands, oneLine } from '../../formats/one-line';
 import { quoteIfNeeded } from '../../formats/words';
 import type { Gate } from '../../problems/gate';
 import type { Judgement } from '../../problems/judgement';
-import { History } from '../../trials/deploy/history';
 import type { WaitLimits } from '../../trials/doctor/wait';
 import { reportMarkdown } from '../../trials/report/markdown';
 import type { Report } from '../../trials/report/report';
@@ -19,6 +19,7 @@ import { lineWidth, paletteOf } from '../palette';
 export type Values = OptionValues<'deploy'>;
 
 export interface Run {
+  /** The options, with the project file's settings for those that the user has left out. */
   readonly values: Values;
   readonly client: EngineClient;
   readonly gate: Gate;
@@ -27,39 +28,43 @@ export interface Run {
   readonly urls: readonly URL[];
   /** Collects the judgements of all plans and waits, to find the values of `--accept` that match none. */
   readonly judgements: Judgement[];
-  /** What to tell a user who interrupts the run now. */
-  afterInterruption: string;
+  /** Aborts at Ctrl-C. */
+  readonly signal: AbortSignal;
+  /** The records of the releases that haven't ended yet. */
+  readonly open: Set<OwnRecord>;
 }
 
-export const openHistory = async ({ client }: Run, stack: string): Promise<History> =>
-  new History(await openDeploymentFile(client, stack), stack);
+export const clock: Clock = { now: () => Date.now(), sleep };
+
+export function clearProgress(): void {
+  if (process.stderr.isTTY) process.stderr.write('\r\x1b[K');
+}
 
 export function printReport({ values }: Run, report: Report): void {
   const text =
     values.format === 'markdown'
       ? reportMarkdown(report)
       : breakLongLines(reportText(report, paletteOf()), lineWidth());
+  clearProgress();
   process.stdout.write(escapeCiCommands(`${text}\n`));
 }
 
 /** The standard output has only the reports. */
 export function tell(...lines: readonly string[]): void {
+  if (lines.length > 0) clearProgress();
   process.stderr.write(escapeCiCommands(lines.map((line) => `${oneLine(line)}\n`).join('')));
 }
 
-export const canAsk = ({ values }: Run): boolean => !values.yes && process.stdin.isTTY === true;
+export const canAsk = ({ yes }: Values): boolean => !yes && process.stdin.isTTY === true;
 
-export async function ask(question: string): Promise<boolean> {
-  process.stderr.write(`${oneLine(question)} [y/N] `);
-  const lines = createInterface({ input: process.stdin });
-  const { value = '' } = await lines[Symbol.asyncIterator]().next();
-  lines.close();
-  return /^y(es)?$/i.test(value.trim());
-}
+export const swarmName = ({ context, host = '' }: Pick<Values, 'context' | 'host'>): string =>
+  context ?? redactedHost(host);
 
-export const swarmName = ({ values: { context, host = '' } }: Run): string => context ?? redactedHost(host);
+export const swarmOption = (values: Pick<Values, 'context' | 'host'>): string =>
+  `${values.host === undefined ? '--context' : '--host'} ${quoteIfNeeded(swarmName(values))}`;
 
-export function rollbackCommand(run: Run, stack: string): string {
-  const place = run.values.context === undefined ? '--host' : '--context';
-  return `swarmscope deploy --rollback ${place} ${quoteIfNeeded(swarmName(run))} --stack ${quoteIfNeeded(stack)}`;
+/** Without `to`, the command takes back a release that has failed or is unfinished. */
+export function rollbackCommand({ values }: Run, stack: string, to?: number | 'previous'): string {
+  const target = to === undefined ? '' : ` --to ${to}`;
+  return `swarmscope deploy --rollback${target} ${swarmOption(values)} --stack ${quoteIfNeeded(stack)}`;
 }

@@ -1,20 +1,21 @@
-// Shows the writes of a deployment or a rollback, and waits for their result.
-import { setTimeout as sleep } from 'node:timers/promises';
+// Carries out a deployment or a rollback with the command's output.
+import { once } from 'es-toolkit/function';
 import { messageOf } from '../../api/errors';
-import type { Observation } from '../../diagnosis';
-import { dataLeftBehind } from '../../rules/data/data-left-behind';
-import type { WaitOutcome } from '../../trials/deploy/deploy';
-import { deployChange } from '../../trials/deploy/deploy';
-import type { History, SavedState } from '../../trials/deploy/history';
-import { isWhollySent, servicesOfStack } from '../../trials/deploy/send';
-import { judgeSwarm } from '../../trials/doctor/judged';
-import type { Excuse } from '../../trials/doctor/known-faults';
-import { markIgnored, markSilenced } from '../../trials/doctor/report';
+import type { EndedRelease, Session, WaitRequest } from '../../deploy/deploy';
+import { deployRelease } from '../../deploy/deploy';
+import type { OwnRecord } from '../../deploy/recording';
+import type { Release } from '../../deploy/release';
+import { outcomeOf } from '../../deploy/wait';
+import type { WatchedService } from '../../diagnosis/wait';
+import { english } from '../../formats/message';
+import { shortList } from '../../observation/swarm-problem';
+import type { Judgement } from '../../problems/judgement';
+import { causesOfError } from '../../rules/codes';
+import { describeRecord } from '../../stack/releases/words';
+import type { JudgedSwarm } from '../../trials/doctor/judged';
 import type { SharedReading } from '../../trials/doctor/shared-reading';
-import { pollStack } from '../../trials/doctor/wait';
-import { isAccepted } from '../../trials/judge/acceptance';
 import { shownRefusal } from '../../trials/plan/credentials';
-import { reportOfSwarm } from '../../trials/report/of-swarm';
+import { reportOfSwarm, reportOfWellStack } from '../../trials/report/of-swarm';
 import type { AppliedChange } from '../../trials/run/prepared/apply';
 import { describeStep } from '../../trials/run/prepared/apply';
 import type { PreparedChange, Step } from '../../trials/run/prepared/prepare';
@@ -22,51 +23,121 @@ import { readProjectSilences } from '../doctor-project';
 import { waitWithProgress } from '../doctor-wait';
 import { printError } from '../usage';
 import type { Run } from './run';
-import { printReport, rollbackCommand, tell } from './run';
+import { printReport, tell } from './run';
 
-export const exitStatuses = { well: 0, failed: 1, stopped: 1, unchecked: 2, abandoned: 2 } as const;
+export const exitStatuses = {
+  well: 0,
+  unchanged: 0,
+  abandoned: 0,
+  failed: 1,
+  stopped: 1,
+  replaced: 1,
+  unchecked: 2,
+} as const;
 
-interface ConfirmedChange<T> {
-  readonly history: History;
-  readonly change: PreparedChange<T>;
-  readonly restores?: SavedState;
+interface ConfirmedRelease {
+  readonly session: Session;
+  readonly release: Release;
+  readonly change: PreparedChange;
+  /** The judgements of its plan. */
+  readonly planned: readonly Judgement[];
   readonly urls: readonly URL[];
   readonly reading?: SharedReading | undefined;
+  /** Called when all new tasks run, although they may still fail. */
+  readonly onRunning?: () => void;
 }
 
-/** Carries out a deployment or a rollback with the command's dialogs. */
-export async function deployWithOutput<T>(run: Run, confirmed: ConfirmedChange<T>) {
-  const { history, change, restores, reading } = confirmed;
-  const { client } = run;
-  const { stack } = history;
-  const command = rollbackCommand(run, stack);
-  const halfWay = restores
-    ? `The rollback of ${stack} is unfinished. To finish it, run: ${command}`
-    : `${stack} is partly deployed. Deploy it again, or take it back with: ${command}`;
-  const before = await pollStack(client, stack);
+/** Throws only before the first write to a service. */
+export async function deployWithOutput(run: Run, confirmed: ConfirmedRelease): Promise<EndedRelease> {
+  const { values, signal, open } = run;
+  const { session, release, change, reading } = confirmed;
+  const { stack } = release.history;
+  const readSilences = once(() => readProjectSilences(stack));
+  let own: OwnRecord | undefined;
+  let judged: JudgedSwarm | undefined;
 
-  return deployChange({ client, history, restores, pause: () => sleep(500) }, change, {
-    async showSending(send) {
-      const sent = await send({
-        onStep(step) {
-          run.afterInterruption = halfWay;
-          tell(describeStep(step));
-        },
-      });
-      tell(...sent.applied.sent.flatMap(({ warnings }) => warnings));
-      if (!isWhollySent(sent.applied)) explainStop(run, sent.applied);
-      return sent;
+  async function wait(request: WaitRequest) {
+    if (values.detach && !request.only) return 'abandoned';
+
+    judged = undefined;
+    judged = await awaitServices(run, confirmed, request, readSilences);
+    run.judgements.push(...judged.judgements);
+    return outcomeOf(judged);
+  }
+
+  let waitError: unknown;
+  const ended = await deployRelease(session, release, change, {
+    signal,
+    onRecorded(record) {
+      own = record;
+      open.add(record);
     },
-    wait({ saved }) {
-      if (restores) run.afterInterruption = halfWay;
-      else if (saved)
-        run.afterInterruption = `${stack} is sent, and the swarm goes on. To take it back, run: ${command}`;
-      else run.afterInterruption = `The deployment has changed nothing in ${stack}.`;
+    onStep: (step) => values.verbose && tell(describeStep(step)),
+    onSent({ sent }) {
+      tell(...sent.flatMap(({ warnings }) => warnings));
+      if (sent.length > 0) reading?.forget();
+    },
+    wait: (request) =>
+      wait(request).catch((error: unknown) => {
+        waitError = error;
+        throw error;
+      }),
+  }).finally(() => !signal.aborted && own && open.delete(own));
 
-      if (saved) reading?.forget();
-      return awaitStack(run, before, confirmed);
+  // The handler of the signal says where things stand, and ends the process.
+  if (signal.aborted) await new Promise(() => {});
+
+  if (waitError && ended.outcome !== 'replaced') printError(messageOf(waitError));
+  printResult(run, stack, ended, judged);
+  return ended;
+}
+
+const isRunning = ({ state }: WatchedService): boolean =>
+  state.kind === 'well' || state.isYoung === true || state.isVerifying === true;
+
+function awaitServices(
+  run: Run,
+  { release, planned, urls, reading, onRunning }: ConfirmedRelease,
+  { before, only, isOverwritten }: WaitRequest,
+  readSilences: () => ReturnType<typeof readProjectSilences>,
+): Promise<JudgedSwarm> {
+  const { client, values, gate, ignored, limits } = run;
+
+  return waitWithProgress(client, release.history.stack, values, only ? [] : urls, {
+    ...limits,
+    gate,
+    ignored,
+    planned,
+    before,
+    only,
+    reading,
+    progressDetail: values.quiet ? 'none' : values.verbose ? 'all' : 'brief',
+    isSilenced: async (problem) => (await readSilences())(problem),
+    onPoll(services, verdict) {
+      if (isOverwritten(services)) throw new Error('another client has changed the stack');
+      if (!only && verdict.services.every(isRunning)) onRunning?.();
     },
   });
+}
+
+function printResult(run: Run, stack: string, ended: EndedRelease, judged: JudgedSwarm | undefined): void {
+  const { outcome, applied, record, replaced, staying = [] } = ended;
+  const release = record ? `Release ${record.number} of ${stack}` : `The stack ${stack}`;
+
+  if (replaced) {
+    const who = replaced.by ? english(describeRecord(replaced.by)) : 'another client';
+    printError(`${release} has been replaced by ${who}, which has changed ${shortList(replaced.services)}`);
+  } else if (outcome === 'abandoned') tell(`${release} is sent. Its result wasn't awaited.`);
+  else if (judged && outcome === 'well')
+    printReport(run, run.values.verbose ? reportOfSwarm(judged) : reportOfWellStack(judged, record?.number));
+  else if (judged && judged.status !== 0) printReport(run, reportOfSwarm(judged));
+  else if (outcome === 'unchecked') printError(`the swarm can't be read, so the result of ${stack} is unknown`);
+
+  if (applied && applied.failed.length + applied.conflicts.length + applied.unsent.length > 0)
+    explainStop(run, applied);
+  tell(
+    ...staying.map(({ kind, name }) => `The ${kind.slice(0, -1)} ${name} stays, as it is in use or can't be removed.`),
+  );
 }
 
 /** Says why a change has stopped, and how far it got. */
@@ -76,39 +147,9 @@ function explainStop({ values }: Run, { sent, failed, unsent, conflicts }: Appli
   for (const { name } of conflicts) printError(`${name} has changed since the plan, so nothing more is written`);
   for (const { step, error } of failed) {
     const why = values['show-values'] ? messageOf(error) : shownRefusal(messageOf(error));
+    const [cause] = causesOfError(messageOf(error));
     printError(`failed to ${step.action} ${step.name}: ${why}`);
+    if (cause) tell(`${cause.page.title}. ${cause.page.fix.replaceAll('`', '')} [${cause.code}]`);
   }
   tell(`Written: ${names(sent)}.`, `Not sent: ${names(unsent)}.`);
-}
-
-/** Prints the report of `doctor --wait`, and returns its outcome. A stack without services needs no wait. */
-async function awaitStack(
-  run: Run,
-  before: Observation,
-  { history: { stack }, urls, reading }: ConfirmedChange<unknown>,
-): Promise<WaitOutcome> {
-  const { client, values, gate, limits } = run;
-  const isSilenced = await readProjectSilences(stack);
-  const excuses: Excuse = async (problem, wasFailing) =>
-    isAccepted({ ...problem, stack }, gate.accept) || (wasFailing && isSilenced(problem));
-
-  try {
-    if ((await servicesOfStack(client, stack)).length === 0) return 'well';
-
-    const options = { ...limits, excuses, before, reading };
-    const waited = await waitWithProgress(values, stack, options, urls).finally(clearProgress);
-    const heard = await markSilenced(waited, (problem) => problem.code !== dataLeftBehind.code && isSilenced(problem));
-    const judged = judgeSwarm(await markIgnored(heard, run.ignored), gate, stack);
-
-    run.judgements.push(...judged.judgements);
-    printReport(run, reportOfSwarm(judged));
-    return (['well', 'failed', 'unchecked'] as const)[judged.status];
-  } catch (error) {
-    printError(messageOf(error));
-    return 'unchecked';
-  }
-}
-
-export function clearProgress(): void {
-  if (process.stderr.isTTY) process.stderr.write('\r\x1b[K');
 }

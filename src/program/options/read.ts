@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import type { ParseArgsConfig } from 'node:util';
 import { parseArgs } from 'node:util';
 import { UsageError } from '../usage';
@@ -54,8 +55,17 @@ export function readCommandLine<Name extends CommandName>(
     throw refusal(`${name} takes only options, not '${positionals[0]}'`);
 
   if (!values.help) checkChoices(values, options);
-  return { values: values as OptionValues<Name>, positionals };
+  const read = Object.entries(values).map(([key, value]) => [key, readDockerForm(value, options[key])]);
+  return { values: Object.fromEntries(read), positionals };
 }
+
+function readDockerForm(value: unknown, option: Option | undefined): unknown {
+  if (option?.takesBoolean && typeof value === 'string') return trueWord.test(value);
+  return option?.isFileList && Array.isArray(value) ? value.flatMap(splitFiles) : value;
+}
+
+/** Docker takes `-c a.yml,b.yml`. A file with a comma in its name stays one file. */
+const splitFiles = (list: string): string[] => (existsSync(list) ? [list] : list.split(','));
 
 /** Counts the words before a command's first argument, or before `--`. */
 export function countOptionWords(name: CommandName, args: readonly string[]): number {
@@ -74,6 +84,10 @@ function forNode(options: Command['options']): ParseArgsConfig['options'] {
   return Object.fromEntries(Object.entries(options).map(([name, option]) => [name, config(option)]));
 }
 
+/** The words that Go reads as booleans. */
+const trueWord = /^(?:1|t|T|true|TRUE|True)$/;
+const falseWord = /^(?:0|f|F|false|FALSE|False)$/;
+
 const looksLikeOption = /^-./s;
 
 /** Says what is wrong with an option, which the user wrote as a part of `word`. */
@@ -84,6 +98,10 @@ function mistakeIn({ name, rawName, value, inlineValue }: GivenOption, word: str
     return `unknown option: ${typed}${suggestOption(typed, options)}`;
   }
 
+  if (option.takesBoolean && value !== undefined)
+    return trueWord.test(value) || falseWord.test(value)
+      ? undefined
+      : `${rawName} must be true or false, not '${value}'`;
   if (!option.value) return value === undefined ? undefined : `${rawName} takes no value`;
 
   const missing = `${rawName} needs a value: ${option.choices ? formatChoices(option.choices) : option.value}`;

@@ -56,6 +56,7 @@ export const oneStack = {
     short: 'c',
     value: 'FILE',
     isRepeatable: true,
+    isFileList: true,
     text: 'File of one stack. Later ones override earlier ones, as for docker stack deploy',
   },
   stack: {

@@ -1,4 +1,4 @@
-import { deploy } from './deploy';
+import { deploy, history } from './deploy';
 import * as shared from './shared';
 import type { Command } from './types';
 
@@ -422,6 +422,8 @@ export const commands = {
   },
 
   deploy,
+
+  history,
 
   connections: {
     summary: 'Show which services talk to each other, and which connections fail',

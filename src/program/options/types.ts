@@ -22,6 +22,10 @@ export interface Option {
   readonly choices?: readonly string[];
   readonly default?: string;
   readonly isRepeatable?: boolean;
+  /** True if commas may separate several files in one value. */
+  readonly isFileList?: boolean;
+  /** True for a switch of Docker's, which also takes `=true` and `=false`. */
+  readonly takesBoolean?: boolean;
 }
 
 export interface Command {

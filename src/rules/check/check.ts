@@ -32,6 +32,8 @@ export interface StackToCheck {
   readonly dotEnv?: DotEnv;
   /** True if the stack's deploy command loads that file. */
   readonly loadsDotEnv?: boolean | undefined;
+  /** True if `swarmscope deploy` sends it. */
+  readonly isOwnDeployment?: boolean | undefined;
   /** True if the user named only the override file, and `baseFileOf` found its base. */
   readonly isBaseAssumed?: boolean;
   /** True for a stack that isn't checked itself, and only tells the others what runs beside them. */
@@ -123,7 +125,14 @@ export function* checkEachStack(
   const ignored = new Set(ignore.flatMap(silencedCodes));
   const results: StackProblems[] = [];
   for (const [index, view] of views.entries()) {
-    const { shownName = view.name ?? '', dotEnv, loadsDotEnv, isBaseAssumed = false, isNeighbour } = stacks[index]!;
+    const {
+      shownName = view.name ?? '',
+      dotEnv,
+      loadsDotEnv,
+      isOwnDeployment,
+      isBaseAssumed = false,
+      isNeighbour,
+    } = stacks[index]!;
     if (view.loaded.sources.length === 0 || isNeighbour) continue;
 
     const facts: FileFacts = {
@@ -135,6 +144,7 @@ export function* checkEachStack(
       contents,
       dotEnv,
       loadsDotEnv,
+      isOwnDeployment,
       meantAbsent,
       isBaseAssumed,
       earlier: earlier?.get(view.loaded),

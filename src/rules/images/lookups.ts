@@ -36,6 +36,6 @@ function openQuestion(
   if (current === undefined || withoutDigest(current) !== image)
     return starts && current !== image ? 'other-image' : undefined;
 
-  const isDenied = answer?.kind === 'unknown' && answer.isDenied && !facts.withRegistryAuth;
+  const isDenied = answer?.kind === 'unknown' && answer.isDenied;
   return queriesRegistry(facts, written, before?.Spec) && !isDenied ? 'running-tag' : undefined;
 }

@@ -18,7 +18,7 @@ export const privateImage: Cause = {
 
 function* findPrivateImages(facts: ChangeFacts): Generator<Problem> {
   for (const { service, image, answer } of facts.withRegistryAuth ? [] : imageLookupsOf(facts)) {
-    if (!service.starts || answer?.kind !== 'found' || !answer.needsLogin) continue;
+    if (!service.starts || answer?.kind !== 'unknown' || !answer.isDenied || !facts.logins?.has(image)) continue;
 
     const message = say(
       'Swarmscope doesn’t know whether the nodes have a login to pull {0} for {1}.',

@@ -23,9 +23,11 @@ export const loginNotSent: Cause = {
 };
 
 function* findUnsentLogins({ logins, withRegistryAuth, registry: answers, services }: ChangeFacts): Generator<Problem> {
-  // Skip images that the registry found: its answer shows whether they are private, which the plan lists under "Not
-  // checked".
-  const isOpen = ({ starts, image }: TrialService) => starts && answers?.get(taggedImage(image))?.kind !== 'found';
+  // A registry that has answered without a login is public, and `private-image` reports one that has refused.
+  const isOpen = ({ starts, image }: TrialService) => {
+    const answer = answers?.get(taggedImage(image));
+    return starts && answer?.kind !== 'found' && !(answer?.kind === 'unknown' && answer.isDenied);
+  };
   const pulling = withRegistryAuth ? [] : services.filter(isOpen);
   for (const [registry, users] of groupBy(pulling, ({ image }) => logins?.get(taggedImage(image)))) {
     if (registry === undefined) continue;

@@ -30,7 +30,7 @@ export const fixedContents: Cause = {
     details: [
       'With `--base`, Swarmscope compares the file with its version in that commit, unless the name has a variable.',
     ],
-    fix: 'Give the secret or config a new name for each change. Docker then updates the services that use it.',
+    fix: 'Give the secret or config a new name for each change. Docker then updates the services that use it. Or deploy with `swarmscope deploy`, which creates the next version itself.',
     example: 'configs:\n  site:\n    name: site-${VERSION}\n    file: ./site.conf',
   },
 };
@@ -39,6 +39,8 @@ export const fixedContents: Cause = {
  * Reports an existing secret or config whose contents may differ. Only labels can change, so the deployment would fail.
  */
 function checkChangedObjects(facts: FileFacts, report: Report): void {
+  if (facts.isOwnDeployment) return;
+
   const running = findRunningObjects(facts);
   for (const declared of running) checkChange(facts, report, declared);
 

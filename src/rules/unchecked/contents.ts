@@ -23,7 +23,7 @@ const maxNames = 12;
 function* findUnreadContents(facts: ChangeFacts): Generator<Problem> {
   const { stack, loaded } = facts;
   const cluster = realSwarmOf(facts);
-  if (!loaded || stack === undefined || !cluster) return;
+  if (!loaded || stack === undefined || !cluster || facts.isOwnDeployment) return;
 
   const unread = (['secrets', 'configs'] as const).flatMap((kind) => {
     const present = new Map(cluster[kind]?.map(({ Spec }) => [Spec.Name, Spec]));

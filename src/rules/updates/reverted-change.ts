@@ -1,4 +1,5 @@
-import type { Service } from '../../api/service';
+import { isEqual } from 'es-toolkit/predicate';
+import type { Service, ServiceSpec } from '../../api/service';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { isRolledBack, stackOf } from '../../observation/observation';
@@ -6,24 +7,33 @@ import { shortList } from '../../observation/swarm-problem';
 import type { Problem } from '../../problems/problem';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import { describeFields } from '../../stack/change/field-text';
-import { withFileValues } from '../../stack/change/file-values';
+import { specInFiles, withFileValues } from '../../stack/change/file-values';
 import { showFields } from '../../stack/change/shown-changes';
+import { imageOf } from '../../stack/change/specs';
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
 import type { FieldChange } from '../../stack/compare/compare-stack';
-import { compareStack } from '../../stack/compare/compare-stack';
+import { changedFields, compareStack } from '../../stack/compare/compare-stack';
 import type { LoadedStack } from '../../stack/compose/load';
-import { imageLabel, scopedName } from '../../stack/convert/namespace';
+import { imageLabel, scopedName, shortName } from '../../stack/convert/namespace';
 import { taggedImage } from '../../stack/deploy/image';
+import type { ReleaseRecord } from '../../stack/releases/record';
+import { listForeignChanges, listPossibleSources, readState, specsByName } from '../../stack/releases/state';
+import { withoutPin } from '../../stack/releases/words';
 import type { Cause } from '../cause';
 import type { ChangeFacts, ChangeInputs } from '../on-copy';
-import { effectOf } from '../on-copy';
+import { effectOf, releasesOf } from '../on-copy';
 
 export const revertedChange: Cause = {
   code: 'reverted-change',
-  isRemark: true,
+  level: 'harm',
+  clause: 'it reverts a change made by hand',
   page: {
     title: 'The deployment reverts a change to a running service',
-    what: 'A service has a setting that its stack file lacks, such as the image of a hotfix, and the deployment replaces it. Docker doesn’t record who changed a service. The plan therefore reports an image that no deployment has set, and the settings that the latest update changed if someone seems to have made it by hand. It seems so if the update only scaled the service, left traces of `docker service update` in its spec, or touched no other service of the stack.',
+    what: 'A running service has a setting that its stack file lacks, such as the image of a hotfix, and the deployment would undo that.',
+    details: [
+      'If `swarmscope deploy` has recorded a release, a hotfix is a setting in which the swarm differs from that record, while the files still agree with it.',
+      'Without a record, Docker shows only whether the image is the one that was deployed. For other settings, the plan gives a note if the latest update seems to be by hand: it only scaled the service, left traces of `docker service update`, or touched no other service of the stack.',
+    ],
     fix: 'To keep that change, write it into the stack file. `swarmscope diff` shows all differences.',
   },
   onCopy: findRevertedChanges,
@@ -64,11 +74,53 @@ function wasUpdatedAlone(service: Service, { services = [] }: ClusterView): bool
   return others.length > 0 && others.every(({ UpdatedAt }) => Date.parse(UpdatedAt) < updated - deploymentTime);
 }
 
+const keepChange = say('To keep that change, write it into the stack file.');
+
+function findRevertedChanges(facts: ChangeFacts): Problem[] {
+  const records = releasesOf(facts);
+  return listPossibleSources(records).length > 0 ? findHotfixes(facts, records) : guessHotfixes(facts);
+}
+
+function findHotfixes({ edits = [], givenCluster = {}, stack = '', loaded }: ChangeFacts, records: ReleaseRecord[]) {
+  const state = readState(givenCluster, stack);
+  const running = specsByName(state);
+  const foreign = listForeignChanges(state, records);
+  const sources = listPossibleSources(records).map(({ services }) => specsByName(services));
+
+  return edits.flatMap(({ service: name, fields }): Problem[] => {
+    const key = shortName(stack, name);
+    const wanted =
+      loaded && foreign.includes(name) && loaded.config.services[key] && specInFiles(key, { loaded, stack });
+    const recorded = sources.flatMap((specs) => specs.get(name) ?? []);
+    if (!wanted || recorded.length === 0) return [];
+
+    const stored = running.get(name);
+    if (!stored) {
+      const message = say('Someone has removed {0} by hand, and the deployment creates it again.', name);
+      return [effectOf(revertedChange, [name], message, keepChange)];
+    }
+
+    const listChanges = (spec: ServiceSpec) => changedFields(stored, spec, loaded.config, stack, new Map(), true);
+    const toRecords = recorded.map((spec) =>
+      listChanges(imageOf(wanted.TaskTemplate).includes('@') ? spec : withoutPin(spec)),
+    );
+    const undone = listChanges(wanted).filter(
+      (field) =>
+        toRecords.every((changes) => changes.some((other) => isEqual(other.path, field.path))) &&
+        toRecords.some((changes) => changes.some((other) => isEqual(other, field))),
+    );
+
+    // The plan's own fields hide credentials.
+    const shown = fields.filter((field) => undone.some((other) => isEqual(other.path, field.path)));
+    return shown.length > 0 ? [effectOf(revertedChange, [name], revertMessage(name, shown, true), keepChange)] : [];
+  });
+}
+
 /**
  * Docker doesn't record who changed a service. Apart from the image, a change counts if the latest update made it,
  * that update seems to be by hand, and the files still have the value from before.
  */
-function findRevertedChanges({ edits = [], givenCluster, stack = '', loaded, showValues }: ChangeFacts): Problem[] {
+function guessHotfixes({ edits = [], givenCluster, stack = '', loaded, showValues }: ChangeFacts): Problem[] {
   if (!givenCluster || !loaded) return [];
 
   const files = { stack, loaded, showValues };
@@ -89,8 +141,9 @@ function findRevertedChanges({ edits = [], givenCluster, stack = '', loaded, sho
     if (image.length + latest.length === 0) return [];
 
     const message = revertMessage(name, [...image, ...latest], image.length > 0);
-    const fix = say('To keep that change, write it into the stack file.');
-    return [effectOf(revertedChange, [name], message, fix)];
+    const written = loaded.config.services[shortName(stack, name)]?.image;
+    const isUndone = image.length > 0 && imageNameOf(written) === imageNameOf(deployedImageOf(service.Spec));
+    return [{ ...effectOf(revertedChange, [name], message, keepChange), level: isUndone ? 'harm' : 'note' }];
   });
 }
 

@@ -13,6 +13,9 @@ export const defaultedValue: Cause = {
   page: {
     title: 'A default replaces a running value',
     what: 'A variable isn’t set, and its default differs from the value that the running service has.',
+    details: [
+      'A default that you have only edited is fine, if `swarmscope deploy` has sent the running release with the earlier one.',
+    ],
     fix: 'Export the variable before you deploy, because `docker stack deploy` doesn’t read `.env`.',
   },
   onCopy: findLostValues,

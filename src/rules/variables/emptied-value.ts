@@ -1,7 +1,9 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: stack files have variables of their own
+
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { Problem } from '../../problems/problem';
-import { findEmptiedValues } from '../../stack/change/unset-uses';
+import { findEmptiedValues, findLackingValues } from '../../stack/change/unset-uses';
 import type { Cause } from '../cause';
 import type { ChangeFacts } from '../on-copy';
 import { effectOf } from '../on-copy';
@@ -12,17 +14,66 @@ export const emptiedValue: Cause = {
   clause: 'an unset variable changes a running value',
   page: {
     title: 'An unset variable empties a value',
-    what: 'The stack file uses a variable that isn’t set. The deployment would replace a value of the running service with an empty string.',
-    fix: 'Export the variable before you deploy, because `docker stack deploy` doesn’t read `.env`.',
+    what: 'The stack file uses a variable that has no default, and that is unset, empty or cut off. The service would get an empty or a partial value, such as no password.',
+    details: [
+      'A value is cut off if a file of variables builds it from another variable that is unset or empty. That also happens to a password with a dollar sign, unless it is in single quotes.',
+      'It is no problem if the running service has that very value. Against a description of a swarm, only a value that the deployment would clear counts.',
+    ],
+    fix: 'Export the variable, or give its file with `--variables`, because `docker stack deploy` doesn’t read `.env`. If the value may be empty, write `${NAME:-}`.',
   },
   onCopy: findLostValues,
 };
 
-function* findLostValues({ givenCluster, loaded, stack = '', env }: ChangeFacts): Generator<Problem> {
+function* findLostValues(facts: ChangeFacts): Generator<Problem> {
+  const { givenCluster, loaded, stack = '', env, cutVariables: cut = [] } = facts;
   if (!givenCluster || !loaded || !env) return;
 
-  for (const { variable, services, places } of findEmptiedValues(givenCluster, loaded, stack, env))
-    yield effectOf(emptiedValue, services, describeEmptiedValue(variable, places));
+  const emptied = findEmptiedValues(givenCluster, loaded, stack, env);
+  for (const { variable, services, places } of emptied)
+    yield effectOf(emptiedValue, services, describeEmptiedValue(variable, places), giveVariable);
+
+  // A plan without the real swarm often runs without the real variables too.
+  if (!givenCluster.records || facts.state) return;
+
+  for (const { variable, services, places } of findLackingValues(givenCluster, { loaded, stack, env, cut })) {
+    if (emptied.some((known) => known.variable === variable)) continue;
+
+    const isCut = cut.includes(variable) && env[variable] !== '';
+    const { message, fix } = isCut ? describeCut(variable, places) : describeLacking(variable, places, env);
+    yield { ...effectOf(emptiedValue, services, message, fix), clause: 'a variable has no value' };
+  }
+}
+
+const giveVariable = say('Export it, or give its file with --variables or under "variables" in swarmscope.yml.');
+
+const describeCut = (variable: string, places: string) => ({
+  message: say(
+    'The value of {0} is cut off, because it refers to a variable that is unset or empty: {1}.',
+    variable,
+    places,
+  ),
+  fix: say('Set that variable. If the dollar sign belongs to the value, put the value in single quotes.'),
+});
+
+const usualName = /^[A-Z][A-Z\d_]*$/;
+
+/** An unusual name may be the rest of a password that has a dollar sign. */
+function describeLacking(variable: string, places: string, env: Readonly<Record<string, string>>) {
+  if (!usualName.test(variable) && !Object.hasOwn(env, variable))
+    return {
+      message: say(
+        'A dollar sign starts the name of a variable that isn’t set, so these settings are cut off: {0}.',
+        places,
+      ),
+      fix: say('{0} If the dollar sign belongs to the value, double it.', [giveVariable]),
+    };
+
+  return {
+    message: Object.hasOwn(env, variable)
+      ? say('The variable {0} is empty, and has no default: {1}.', variable, places)
+      : say('The variable {0} isn’t set, and has no default: {1}.', variable, places),
+    fix: say('{0} If it may be empty, write {1}.', [giveVariable], `\${${variable}:-}`),
+  };
 }
 
 export const describeEmptiedValue = (variable: string, places: string): Message =>

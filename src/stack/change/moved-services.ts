@@ -37,7 +37,7 @@ export function findMovedService(
 
 const keyOf = (Spec: ServiceSpec, name = Spec.Name): string => shortName(stackOf({ Spec }) ?? '', name);
 
-function repositoryOf(image: string): string {
+export function repositoryOf(image: string): string {
   const name = lookupName(image);
   return name === undefined ? image : parseReference(name).repository;
 }
@@ -56,7 +56,7 @@ const listVolumes = (spec: ServiceSpec): string[] =>
   );
 
 /** True if two services give a variable different values. */
-function disagree(one: ServiceSpec, other: ServiceSpec): boolean {
+export function disagree(one: ServiceSpec, other: ServiceSpec): boolean {
   const variablesOf = ({ TaskTemplate }: ServiceSpec) => TaskTemplate.ContainerSpec?.Env ?? [];
   const nameOf = (pair: string) => pair.split('=', 1)[0];
 

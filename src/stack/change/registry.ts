@@ -10,15 +10,11 @@ import type { ComposeConfig } from '../compose/types';
 import { taggedImage, withDigest, withTag, withTask } from '../deploy/image';
 
 export type RegistryAnswer =
-  /** `needsLogin` is true if the registry refuses the request without the user's login. */
-  | { readonly kind: 'found'; readonly found: DistributionInspect; readonly needsLogin: boolean }
+  | { readonly kind: 'found'; readonly found: DistributionInspect }
   /** `local`: the registry lacks the image, but a node has it. */
   | { readonly kind: 'missing' | 'local' }
-  /**
-   * `isDenied` is true if the registry denied access, so that Docker gets no digest either. `isFinal` is true if it was
-   * asked with the same login that the change sends.
-   */
-  | { readonly kind: 'unknown'; readonly why: string; readonly isDenied?: boolean; readonly isFinal?: boolean };
+  /** `isDenied` is true if the registry denied access, so that Docker gets no digest either. */
+  | { readonly kind: 'unknown'; readonly why: string; readonly isDenied?: boolean };
 
 /** Registry answers by tagged image name. */
 export type RegistryAnswers = ReadonlyMap<string, RegistryAnswer>;
@@ -31,6 +27,7 @@ export const imagesOf = ({ services }: ComposeConfig): string[] => [
   ...new Set(Object.values(services).flatMap(({ image = '' }) => (isImageReference(image) ? taggedImage(image) : []))),
 ];
 
+/** The manager sees each login that it asks with, so pass `logins` only if the deployment sends them. */
 export function queryRegistries(
   client: EngineClient,
   config: ComposeConfig,
@@ -54,7 +51,7 @@ export function resolveImages(
     return auth === undefined ? undefined : { registry: registryKeyOf(image), auth };
   };
   const names = new Set(images.filter(isImageReference).map(taggedImage));
-  return askRegistries(client, [...names], { tasks, logins, stop: signal, isFinal: true });
+  return askRegistries(client, [...names], { tasks, logins, stop: signal });
 }
 
 /**
@@ -82,13 +79,12 @@ interface Inquiry {
   readonly tasks: () => Promise<readonly Task[]>;
   readonly logins: LoginLookup | undefined;
   readonly stop?: AbortSignal;
-  readonly isFinal?: boolean;
 }
 
 async function askRegistries(
   client: EngineClient,
   images: readonly string[],
-  { tasks, logins, stop, isFinal }: Inquiry,
+  { tasks, logins, stop }: Inquiry,
 ): Promise<RegistryAnswers> {
   const hasRun = async (image: string) =>
     (await tasks()).some(
@@ -106,15 +102,7 @@ async function askRegistries(
     const timeout = AbortSignal.timeout(registryTimeout);
     const signal = stop ? AbortSignal.any([stop, timeout]) : timeout;
     try {
-      const found = await distribution(client, image, signal, login?.auth);
-      const needsLogin =
-        !!login &&
-        !isFinal &&
-        (await distribution(client, image, signal).then(
-          () => false,
-          (error) => isDenied(error) || isMissing(error),
-        ));
-      return { kind: 'found', found, needsLogin };
+      return { kind: 'found', found: await distribution(client, image, signal, login?.auth) };
     } catch (error) {
       if (timeout.aborted || stop?.aborted) {
         silent.add(registryKeyOf(image));
@@ -126,7 +114,6 @@ async function askRegistries(
           kind: 'unknown',
           why: loginTrouble ?? message.replace(/\s+/g, ' ').trim(),
           isDenied: isDenied(error),
-          isFinal,
         };
       return { kind: (await hasRun(image)) || (await succeeds(client.images.inspect(image))) ? 'local' : 'missing' };
     }

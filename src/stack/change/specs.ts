@@ -38,7 +38,7 @@ export const portHolder = ({ PublishedPort, Protocol }: PortConfig, cluster: Clu
   cluster?.manager?.ports?.find(({ port, protocol }) => port === PublishedPort && protocol === (Protocol || 'tcp'));
 
 /** True if a service's tasks may complete without being restarted. */
-export const mayComplete = (service: Service): boolean =>
+export const mayComplete = (service: Pick<Service, 'Spec'>): boolean =>
   isJob(service) || (service.Spec.TaskTemplate.RestartPolicy?.Condition ?? 'any') !== 'any';
 
 export function hasTraefikRoute({ Labels }: ServiceSpec): boolean {

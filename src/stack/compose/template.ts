@@ -7,6 +7,10 @@ export const lookupIn =
   (name) =>
     Object.hasOwn(env, name) ? env[name] : undefined;
 
+/** A CI system gives a missing secret as an empty text. */
+export const withoutEmpty = (env: Readonly<Record<string, string>>): Record<string, string> =>
+  Object.fromEntries(Object.entries(env).filter(([, value]) => value !== ''));
+
 /** A variable reference, such as `$NAME`, `${NAME}` or `${NAME:-default}`. */
 export interface VariableUse {
   readonly name: string;

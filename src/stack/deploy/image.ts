@@ -2,6 +2,7 @@ import { uniqBy } from 'es-toolkit/array';
 import type { Platform, ServiceSpec, TaskSpec } from '../../api';
 import type { DistributionInspect, EngineClient } from '../../client/engine-client';
 import { familiarName, parseReference } from '../../formats/reference';
+import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 
 /** Adds the tag `latest` to an untagged image name. An invalid name is returned unchanged. */
 export function taggedImage(image: string): string {
@@ -81,4 +82,16 @@ export function digestWarning(image: string): string {
     'possibly leading to different nodes running different',
     'versions of the image.\n',
   ].join('\n');
+}
+
+/** Gives a spec the image and the platforms of another one. */
+export function withImageOf(other: TaskSpec, spec: ServiceSpec): ServiceSpec {
+  const { ContainerSpec, Placement } = spec.TaskTemplate;
+  const Platforms = other.Placement?.Platforms;
+  const TaskTemplate = {
+    ...spec.TaskTemplate,
+    ContainerSpec: { ...ContainerSpec, Image: other.ContainerSpec?.Image ?? '' },
+    ...(!sameSpec(Platforms, Placement?.Platforms) && { Placement: { ...Placement, Platforms } }),
+  };
+  return { ...spec, TaskTemplate };
 }

@@ -25,6 +25,8 @@ export interface DeployCommand {
   /** Undefined if an unknown variable gives the name. */
   readonly name: string | undefined;
   readonly prunes: boolean;
+  /** True for `swarmscope deploy`. */
+  readonly isOwn?: boolean;
 }
 
 const stackName = /^[a-z0-9][\w-]*$/i;
@@ -122,7 +124,7 @@ function toDeployCommand(files: readonly WrittenPath[], name: string, prunes: bo
   return stackName.test(name) && !placeholder.test(name) ? [{ files, name, prunes }] : [];
 }
 
-const ownSwitch = /^(?:-y|--(?:yes|prune|with-registry-auth|show-values|verbose))$/;
+const ownSwitch = /^(?:-[ydq]+|--(?:yes|prune|detach|quiet|with-registry-auth|show-values|verbose))$/;
 
 /** Returns Docker's arguments for a `swarmscope deploy` that names its files. */
 function translateOwnDeploy(command: ShellCommand): string[] | undefined {
@@ -138,7 +140,8 @@ function translateOwnDeploy(command: ShellCommand): string[] | undefined {
 }
 
 function readDeployCommand(command: ShellCommand, made: MadeFiles): DeployCommand[] {
-  const words = findDockerArguments(command, 'stack deploy', 'stack up') ?? translateOwnDeploy(command);
+  const ofDocker = findDockerArguments(command, 'stack deploy', 'stack up');
+  const words = ofDocker ?? translateOwnDeploy(command);
   if (!words) return [];
 
   const { operands, valuesOf } = parseOptions(words, (option) => deployOption.test(option));
@@ -150,7 +153,7 @@ function readDeployCommand(command: ShellCommand, made: MadeFiles): DeployComman
   // A variable may hold more options.
   const name = operands.find((operand) => operand !== anyText) ?? operands[0] ?? '';
   const prunes = words.some((word) => pruneOption.test(word));
-  return toDeployCommand(files, name, prunes);
+  return toDeployCommand(files, name, prunes).map((found) => (ofDocker ? found : { ...found, isOwn: true }));
 }
 
 const stackAction = /stack|swarm/i;

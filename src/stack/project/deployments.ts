@@ -27,6 +27,8 @@ export interface Deployment {
   readonly isVerbatim: boolean;
   readonly rewrite: WrittenPath['rewrite'];
   readonly prunes: boolean;
+  /** True for `swarmscope deploy`. */
+  readonly isOwn?: boolean | undefined;
   /** True if the script gives Docker the variables of `.env`. */
   readonly loadsDotEnv: boolean;
   /** True if the script has deployed these files under another name before. It may do so to another swarm. */
@@ -96,7 +98,7 @@ function joinDeployments(same: readonly Deployment[]): Deployment[] {
   const isRepeat = ({ name, script, isCertain }: Deployment) =>
     name !== undefined && name !== main.name && script === main.script && isCertain && !isManual(script);
   const repeats = new Map(peers.filter(isRepeat).map((peer) => [peer.name, { ...peer, ...joined, isRepeat: true }]));
-  return [{ ...main, ...joined, prunes }, ...repeats.values()];
+  return [{ ...main, ...joined, prunes, isOwn: peers.every((peer) => peer.isOwn) }, ...repeats.values()];
 }
 
 interface Match {
@@ -116,7 +118,15 @@ function listDeployments(command: DeployCommand, matches: readonly Match[], scri
   // One name can't be that of several applications.
   const isOneStack = new Set(choices.map(subjectOf)).size === 1 || new Set(choices.map(folderOf)).size === 1;
   const name = isOneStack ? command.name : undefined;
-  const shared = { name, script: script.path, isCertain, isVerbatim, rewrite, prunes: command.prunes };
+  const shared = {
+    name,
+    script: script.path,
+    isCertain,
+    isVerbatim,
+    rewrite,
+    prunes: command.prunes,
+    isOwn: command.isOwn,
+  };
   const isLoaded = scriptLoadsDotEnv(script);
 
   return choices.flatMap((choice) => {

@@ -141,6 +141,7 @@ function weighEvidence(candidate: Candidate, isUnsure: boolean): StackEvidence {
     file: command?.script,
     isVerbatim,
     isRewritten: command?.rewrite === 'anything' || isTemplate,
+    ...(command?.isOwn && { isOwnDeployment: true }),
     ...(command?.loadsDotEnv && { loadsDotEnv: true }),
   };
 }

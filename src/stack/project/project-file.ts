@@ -7,10 +7,11 @@ import { DocumentReader, itemsAt } from '../yaml/reader';
 import { SourceDocument } from '../yaml/source';
 import type { Path } from '../yaml/values';
 import type { ProjectDisk } from './disk';
-import { staysInRepository } from './disk';
-import { isIgnoredByGit } from './git-ignore';
+import { foldersUpFrom, isInFolder, staysInRepository } from './disk';
+import { ignoreRules, isIgnoredBy, isIgnoredByGit } from './git-ignore';
 import type { StackEntry } from './project-schema';
-import { unknownSwarm } from './types';
+import type { SwarmSettings } from './types';
+import { mainSwarm, unknownSwarm } from './types';
 
 export interface ListedStack {
   /** Only an unsure file may have none. */
@@ -27,6 +28,7 @@ export interface ProjectFile {
   readonly document: SourceDocument;
   readonly stacks: readonly ListedStack[];
   readonly unsure: readonly ListedStack[];
+  readonly swarms: ReadonlyMap<string, SwarmSettings>;
   readonly isOneNode: boolean | undefined;
   readonly variables: readonly string[];
   readonly cluster?: string;
@@ -80,7 +82,13 @@ export async function readProjectFile(
 
     const files = isRecord(entry) ? resolveAll(entry.files, [...at, 'files']) : resolveAll(entry, at);
     if (name === undefined && files.length === 0) reader.report(at, 'an unsure stack needs "files"');
-    return { name, swarm, place: reader.placeOf(at), files, variables: resolveAll(variables, [...at, 'variables']) };
+    return {
+      name,
+      swarm: swarm === mainSwarm ? undefined : swarm,
+      place: reader.placeOf(at),
+      files,
+      variables: resolveAll(variables, [...at, 'variables']),
+    };
   };
 
   const copies = Object.entries(keys.copies ?? {}).map(([source, to]) => [
@@ -90,6 +98,9 @@ export async function readProjectFile(
   const settings = {
     stacks: Object.entries(keys.stacks ?? {}).map(([key, entry]) => readStack(entry, ['stacks', key], key)),
     unsure: itemsAt<StackEntry | undefined>(keys.unsure, ['unsure']).map(([entry, at]) => readStack(entry, at)),
+    swarms: new Map(
+      Object.entries(keys.swarms ?? {}).map(([name, entry]) => [name, { ...entry, url: [entry?.url ?? []].flat() }]),
+    ),
     isOneNode: keys.nodes === undefined ? undefined : keys.nodes === '1',
     copies: Object.fromEntries(copies),
     variables: resolveAll(keys.variables, ['variables']),
@@ -134,6 +145,17 @@ function findNamesakes(stacks: readonly ListedStack[]): ReadProblem[] {
     place,
     message: `another stack of this swarm is called "${name}" too: change its "name" or its "swarm"`,
   }));
+}
+
+export function isExcluded({ files }: Pick<ListedStack, 'files'>, { path, exclude }: ProjectFile): boolean {
+  if (exclude.length === 0) return false;
+
+  const home = folderOf(path);
+  const rules = [ignoreRules(home, exclude)];
+  const isBelowHome = (one: string) => one !== home && isInFolder(home, one);
+  return files.some((file) =>
+    foldersUpFrom(file).some((part) => isBelowHome(part) && isIgnoredBy(rules, part, part !== file)),
+  );
 }
 
 /** Returns a place in a project file as `FILE:LINE:COLUMN`. */

@@ -1,10 +1,11 @@
 // The keys of `swarmscope.yml`. Its JSON schema and its page of the reference are generated from this file.
 
 import * as z from 'zod/mini';
-import { byName, converted, documented, mapping, oneOrMany, optional, text } from '../yaml/shapes';
+import { byName, converted, documented, flag, mapping, oneOf, oneOrMany, optional, text } from '../yaml/shapes';
 import { projectVersion } from './types';
 
-const noEngine = "a project file can't name an engine, so give --context or --host to the command";
+const noEngine =
+  "a project file can't name an engine. Give --context or --host to the command, or name a context under swarms";
 const engineKeys = new Map(['host', 'context', 'engine'].map((key) => [key, `is not allowed: ${noEngine}`]));
 
 const address = /^[a-z][\w+.-]+:\/\//i;
@@ -19,6 +20,16 @@ const path = converted(word, (written, refuse) => {
   return notRelative.test(written) ? refuse("must be a relative path, and can't be outside the repository") : written;
 });
 const paths = oneOrMany(z.nullable(path));
+
+const contextPattern = /^[a-z0-9][\w.+-]*$/i;
+const contextName = converted(word, (written, refuse) =>
+  contextPattern.test(written) ? written : refuse(`must be the name of a Docker context: ${noEngine}`),
+);
+
+const webAddress = /^https?:\/\//i;
+const siteAddress = converted(word, (written, refuse) =>
+  webAddress.test(written) && URL.canParse(written) ? written : refuse('must start with http:// or https://'),
+);
 
 const version = converted(word, (written, refuse) =>
   [1, projectVersion].includes(Number(written))
@@ -44,13 +55,33 @@ export const stackSchema = documented(
       ),
       swarm: optional(
         word,
-        "Names the stack's swarm, such as staging. The stacks without this key are the main swarm. The word unknown means that the stack has the name or a port of one of those, and that you haven't said where it runs.",
+        "Names the stack's swarm, such as staging. The stacks without this key belong to the swarm main. The word unknown means that the stack has the name or a port of one of those, and that you haven't said where it runs.",
       ),
     },
     engineKeys,
   ),
   { id: 'stack' },
 );
+
+const swarmSchema = documented(
+  mapping(
+    {
+      context: optional(contextName, 'Names the Docker context of a manager. The default is the name of the swarm.'),
+      url: optional(
+        oneOrMany(siteAddress),
+        'Gives one or more addresses of your sites, as the option --url does. Only a command that is given the context asks them.',
+      ),
+      prune: optional(flag, 'Removes the services that the files no longer have, as the option --prune does.'),
+      'with-registry-auth': optional(flag, 'Sends your registry login to the nodes, as the option of that name does.'),
+      'resolve-image': optional(oneOf(['always', 'changed', 'never']), 'Says when to resolve image digests.'),
+      'failure-action': optional(oneOf(['pause', 'rollback']), 'Says what deploy does after a failure.'),
+    },
+    new Map([...engineKeys].filter(([key]) => key !== 'context')),
+  ),
+  { id: 'swarm' },
+);
+
+export type SwarmEntry = z.output<typeof swarmSchema>;
 
 const stackOrFiles = z.union([stackSchema, paths]);
 
@@ -66,6 +97,11 @@ const keys = {
     byName(stackOrFiles),
     'Lists the stacks under the names that they have in the swarm. Swarmscope then uses only these stacks and the unsure ones, and reports other stack files as not listed. Without this key, it searches the repository for stacks.',
     { proxy: 'proxy/stack.yml', shop: { files: ['shop/stack.yml', 'shop/prod.yml'], variables: 'shop/prod.env' } },
+  ),
+  swarms: optional(
+    byName(z.nullable(swarmSchema)),
+    'Says how swarmscope deploy reaches each swarm, and with which options. The stacks without the key swarm belong to the swarm main. An option on the command line overrides a setting here.',
+    { main: { context: 'prod', url: 'https://shop.example.com/', prune: true } },
   ),
   unsure: optional(
     oneOrMany(stackOrFiles),

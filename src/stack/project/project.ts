@@ -1,19 +1,16 @@
 // Opens a project: from the nearest project file, or by looking at the files.
-import { decodeStrictText } from '../../formats/text';
-import { folderOf, toAbsolutePath } from '../compose/paths';
+import { folderOf } from '../compose/paths';
 import type { ProjectDisk } from './disk';
-import { foldersUpFrom, isInFolder, isSubmodule, repositoryOf, staysInRepository } from './disk';
+import { isInFolder } from './disk';
 import type { FoundStacks } from './find-stacks';
 import { findStacks } from './find-stacks';
 import { findOwningRepository, isIgnoredFolder } from './git-ignore';
+import { nearestProjectFile, readProjectText } from './nearest-file';
 import type { ProjectFile } from './project-file';
-import { ProjectFileError, readProjectFile } from './project-file';
+import { readProjectFile } from './project-file';
 import { SearchLimitError, searchFiles } from './search';
 import { applyProjectFile } from './stated-project';
 import type { Project, ProjectStack } from './types';
-import { projectFileNames } from './types';
-
-const maxFileMegabytes = 1;
 
 /** Returns a folder's stacks, which may be none. Throws for a problem in the project file, and above a limit. */
 export async function projectOfFolder(folder: string, disk: ProjectDisk): Promise<Project> {
@@ -62,7 +59,7 @@ export async function projectOfFile(
 export async function filesOfProject({ root, file, files }: Project, disk: ProjectDisk): Promise<readonly string[]> {
   if (files || file === undefined) return files ?? [];
 
-  const { exclude } = await readProjectFile(file, await readText(file, disk), root, disk);
+  const { exclude } = await readProjectFile(file, await readProjectText(file, disk), root, disk);
   const searched = await searchFiles({ root, folder: folderOf(file), exclude }, disk).catch(() => undefined);
   return searched?.files ?? [];
 }
@@ -116,35 +113,4 @@ export function stacksWithFiles({ stacks }: Project, files: readonly string[]): 
   const sure = prefer(found, ({ evidence }) => evidence.level !== 'guessed');
   const main = prefer(sure, ({ swarm }) => swarm === undefined);
   return prefer(main, (stack) => stack.files.length === files.length);
-}
-
-async function nearestProjectFile(start: string, disk: ProjectDisk) {
-  for (const folder of foldersUpFrom(start)) {
-    for (const name of projectFileNames) {
-      const path = toAbsolutePath(folder, name);
-      const stat = await disk.stat(path);
-      if (stat?.kind !== 'file') continue;
-
-      const root = (await repositoryOf(folder, disk)) ?? folder;
-      if (!(await staysInRepository(root, path, disk))) throw new Error(`${path}: it links outside the repository`);
-      if (stat.size > maxFileMegabytes * 2 ** 20)
-        throw new Error(`${path}: the file is larger than the limit of ${maxFileMegabytes} MB`);
-
-      const file = await readProjectFile(path, await readText(path, disk), root, disk);
-      if (file.problems.length > 0) throw new ProjectFileError(file);
-      return { root, file };
-    }
-
-    // A submodule belongs to the project around it, unlike any other repository.
-    if ((await disk.stat(toAbsolutePath(folder, '.git'))) && !(await isSubmodule(folder, disk))) break;
-  }
-  return undefined;
-}
-
-async function readText(path: string, disk: ProjectDisk): Promise<string> {
-  try {
-    return decodeStrictText(await disk.read(path));
-  } catch (error) {
-    throw new Error(`${path}: ${(error as Error).message}`);
-  }
 }

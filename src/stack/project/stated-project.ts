@@ -1,14 +1,12 @@
 // Applies a project file to the result of a search. What the file states replaces what the search has guessed.
 import { say } from '../../formats/message';
-import { folderOf } from '../compose/paths';
-import { foldersUpFrom, isInFolder } from './disk';
+import { isInFolder } from './disk';
 import type { FoundStacks } from './find-stacks';
-import { ignoreRules, isIgnoredBy } from './git-ignore';
 import { nameFromPath } from './names';
 import type { ListedStack, ProjectFile } from './project-file';
-import { ProjectFileError, placeInProjectFile } from './project-file';
+import { isExcluded, ProjectFileError, placeInProjectFile } from './project-file';
 import type { LeftOut, Project, ProjectStack } from './types';
-import { haveSameFiles, inProjectOrder } from './types';
+import { haveSameFiles, inProjectOrder, mainSwarm } from './types';
 
 /** Throws if the file lists a stack without its files, and the search hasn't found it. */
 export function applyProjectFile(root: string, file: ProjectFile, searched: FoundStacks): Project {
@@ -19,7 +17,7 @@ export function applyProjectFile(root: string, file: ProjectFile, searched: Foun
   const present = (paths: readonly string[]) => paths.filter((named) => !absent.has(named));
   const stacks = addUnsure(listed, file, searched)
     .filter((stack) => !isExcluded(stack, file))
-    .map((stack) => ({ ...stack, variables: present([...file.variables, ...stack.variables]) }));
+    .map((stack) => ({ ...followSettings(stack, file), variables: present([...file.variables, ...stack.variables]) }));
 
   const used = [cluster, images, ...stacks.flatMap(({ files }) => files)].filter((one) => one !== undefined);
   const isUsed = (entry: LeftOut) =>
@@ -43,6 +41,15 @@ export function applyProjectFile(root: string, file: ProjectFile, searched: Foun
     images,
     ignore: ignore.map(({ code, place }) => ({ code, place: placeInProjectFile(file, place) })),
   };
+}
+
+/** The project file's settings for a swarm replace what a deploy script says. */
+function followSettings(stack: ProjectStack, { swarms }: ProjectFile): ProjectStack {
+  const settings = swarms.get(stack.swarm ?? mainSwarm);
+  if (!settings) return stack;
+
+  const evidence = { ...stack.evidence, isOwnDeployment: true, isVerbatim: !stack.evidence.isRewritten };
+  return { ...stack, evidence, prunes: settings.prune ?? (stack.evidence.isOwnDeployment && stack.prunes) };
 }
 
 const leaveAbsentOut = (path: string): LeftOut => ({
@@ -92,15 +99,4 @@ function addUnsure(stacks: readonly ProjectStack[], file: ProjectFile, searched:
     ...stacks.map((stack) => (file.unsure.some((entry) => means(entry, stack)) ? asUnsure(stack) : stack)),
     ...added.map((entry) => asUnsure(readEntry(entry, file, searched))),
   ];
-}
-
-function isExcluded({ files }: ProjectStack, { path, exclude }: ProjectFile): boolean {
-  if (exclude.length === 0) return false;
-
-  const home = folderOf(path);
-  const rules = [ignoreRules(home, exclude)];
-  const isBelowHome = (one: string) => one !== home && isInFolder(home, one);
-  return files.some((file) =>
-    foldersUpFrom(file).some((part) => isBelowHome(part) && isIgnoredBy(rules, part, part !== file)),
-  );
 }

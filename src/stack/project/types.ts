@@ -17,6 +17,8 @@ export interface StackEvidence {
   readonly isVerbatim?: boolean;
   /** True if another tool changes the files first. It may also write the files that they name. */
   readonly isRewritten?: boolean;
+  /** True if `swarmscope deploy` sends the files, as a script or the project file says. */
+  readonly isOwnDeployment?: boolean | undefined;
   /** True if the deploy command gets the variables of `.env`. */
   readonly loadsDotEnv?: boolean;
 }
@@ -34,6 +36,19 @@ export interface ProjectStack {
   readonly variables: readonly string[];
   /** The name of its swarm. The stacks of the main swarm, and the unsure ones, have none. */
   readonly swarm?: string | undefined;
+}
+
+/** The project file's name for the swarm of the stacks that name none. */
+export const mainSwarm = 'main';
+
+/** How `deploy` reaches a swarm. The keys are those of the project file, and of the command's options. */
+export interface SwarmSettings {
+  readonly context?: string | undefined;
+  readonly url?: readonly string[] | undefined;
+  readonly prune?: boolean | undefined;
+  readonly 'with-registry-auth'?: boolean | undefined;
+  readonly 'resolve-image'?: 'always' | 'changed' | 'never' | undefined;
+  readonly 'failure-action'?: 'pause' | 'rollback' | undefined;
 }
 
 /** Marks a stack that can't run beside one of the main swarm, although nothing shows where it runs instead. */

@@ -5,6 +5,7 @@ import { fromBase64 } from '../../simulation/runtime/base64';
 import type { ClusterView } from '../checks';
 import type { ManagerView } from '../checks/cluster/cluster-view';
 import { readManagerImages } from '../images/manager-images';
+import { isReleaseRecord, withoutRecords } from '../releases/labels';
 import { fingerprint } from './fingerprint';
 import { keepReadTexts } from './kept-fields';
 import { markConfig } from './marks';
@@ -39,7 +40,8 @@ export async function readCluster(client: EngineClient): Promise<ClusterView & R
     services,
     networks: [...networks, ...(await unlistedNetworks(client, services, networks))],
     secrets,
-    configs,
+    configs: withoutRecords(configs),
+    records: configs.filter(isReleaseRecord),
     tasks,
     time: String(SystemTime),
     volumes: volumes ?? [],
@@ -64,7 +66,7 @@ async function readManager(client: EngineClient, nodeID: string): Promise<Manage
 /** Reads a full snapshot of a swarm, for saving to a file. Throws an Error that explains a failure. */
 export async function readSnapshot(client: EngineClient, showValues = false): Promise<SwarmSnapshot> {
   const { Name, ServerVersion, OperatingSystem, KernelVersion } = await infoOfManager(client);
-  const view = await readCluster(client);
+  const { records: _, ...view } = await readCluster(client);
   const fingerprints: Record<string, string> = {};
   for (const { Spec } of view.configs) {
     const mark = (showValues ? fingerprint : markConfig)(fromBase64(Spec.Data ?? ''));

@@ -1,5 +1,6 @@
 // What a command or view asks of the analysis, and what it gets.
 
+import type { ServiceSpec } from '../../api';
 import type { Message } from '../../formats/message';
 import type { Gate } from '../../problems/gate';
 import type { Judgement } from '../../problems/judgement';
@@ -8,6 +9,7 @@ import type { ClusterView } from '../../stack/checks';
 import type { LoadedStack } from '../../stack/compose/load';
 import type { ProjectDisk } from '../../stack/project/disk';
 import type { OpenedStack } from '../../stack/project/open';
+import type { Version } from '../../stack/releases/versions';
 import type { SourceDocument } from '../../stack/yaml/source';
 import type { CompleteStack } from '../complete/fitting/complete-stack';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
@@ -27,6 +29,8 @@ export interface AnalysisFiles {
   readonly read?: ProjectDisk['read'];
   /** Returns a stack's variables. If it throws, the stack is unread. */
   readonly variablesOf: (stack: OpenedStack) => Variables | Promise<Variables>;
+  /** Returns those of a stack's variables whose values lack a part. */
+  readonly cutVariablesOf?: (stack: OpenedStack) => readonly string[];
   /** The user's current folder. Without Git, it stands for the repository. */
   readonly folder: string;
   readonly shellFolder?: string | undefined;
@@ -61,11 +65,21 @@ export interface AnalysisRequest {
 
 export type CompletedStack = CompleteStack & Pick<PlanOptions, 'stack' | 'isNeighbour'>;
 
+/** What `deploy` has decided about a stack before its plan. It is plain data, because it may cross threads. */
+export interface PreparedStack {
+  readonly specs: readonly ServiceSpec[];
+  readonly versions: readonly Version[];
+  readonly prune: boolean;
+  readonly cutVariables: readonly string[];
+}
+
 export interface TrialRequest extends Omit<PlanOptions, keyof CompletedStack | 'cluster' | 'images' | 'onDeploy'> {
   /** If true, examples replace all missing variables and files. */
   readonly assumesAll?: boolean | undefined;
   /** True if Docker itself will read the files. It ignores the variables that a converted stack defines. */
   readonly isForDocker?: boolean | undefined;
+  /** The stacks that `deploy` is about to send, by name. */
+  readonly prepared?: ReadonlyMap<string, PreparedStack>;
   /** False if `variablesOf` has decided about the `.env` beside a stack. */
   readonly readsDotEnv?: boolean;
   /** If true, the result lists all connections with their lines, also those of services that crash. */

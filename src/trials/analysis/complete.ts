@@ -18,6 +18,7 @@ import type { RepositoryExamples, RepositoryInputs } from '../complete/repositor
 import { completeInRepository } from '../complete/repository/complete-in-repository';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
 import type { AnalysisRequest, CompletedStack, TrialRequest } from './analysis';
+import { followDeployer } from './deployer';
 import { readFootprints } from './footprint';
 import { findSurroundings } from './influence';
 import type { ReadStack } from './read-stacks';
@@ -45,8 +46,8 @@ export async function completeRound(round: Round, request: RequestWithTrial) {
     const { ownImages } = one.source;
     const imageRecords = await ownImages.recordsOf(complete.loaded);
     const fitted = cluster ? {} : translateDesktopPaths(complete.loaded);
-    const pruning = one.source.opened.prunes && { prune: true };
-    return { ...complete, ...fitted, ...pruning, imageRecords, oversizedBuilds: [...ownImages.oversized] };
+    const deployed = await followDeployer(one.source, { ...complete, ...fitted }, request);
+    return { ...deployed, imageRecords, oversizedBuilds: [...ownImages.oversized] };
   });
 
   const reported = new Map(round.stacks.map(({ stack, opened }) => [stack, opened]));

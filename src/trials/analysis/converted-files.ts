@@ -11,5 +11,5 @@ export async function addConvertedVariables(names: readonly string[], from: Stac
   });
 
   const env = await converted.addTo(names, from, { leavesGaps });
-  return { from: { ...from, env, read: converted.read }, definingFiles: [...paths] };
+  return { from: { ...from, env, read: converted.read }, definingFiles: [...paths], cutVariables: [...converted.cut] };
 }

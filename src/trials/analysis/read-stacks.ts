@@ -57,6 +57,8 @@ export interface ReadStack {
   readonly exampleValues?: ReadonlyMap<string, string>;
   /** The files from which a converted stack's own variables were computed. */
   readonly definingFiles?: readonly string[];
+  /** Those of its own variables whose values lack a part. */
+  readonly cutVariables?: readonly string[];
   readonly dotEnv?: DotEnv | undefined;
   /** The missing files about which the rules say nothing. */
   readonly assumedFiles?: readonly string[];
@@ -154,8 +156,8 @@ async function readWithDefinitions(opened: OpenedStack, given: StackFiles, reque
 
   const { addConvertedVariables } = await import('./converted-files');
   const names = sources.map(({ name }) => name);
-  const { from, definingFiles } = await addConvertedVariables(names, given, !cluster || trial.assumesAll === true);
-  return { ...(await readOne(opened, from, request)), definingFiles };
+  const { from, ...defined } = await addConvertedVariables(names, given, !cluster || trial.assumesAll === true);
+  return { ...(await readOne(opened, from, request)), ...defined };
 }
 
 async function readOne(opened: OpenedStack, from: StackFiles, { files, trial }: AnalysisRequest) {

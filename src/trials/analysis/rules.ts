@@ -13,6 +13,7 @@ import { explainAbsence } from '../../stack/project/absent-files';
 import type { Facts } from '../judge/facts';
 import { judge } from '../judge/judge';
 import type { AnalysedStack, Analysis, AnalysisFiles, AnalysisRequest } from './analysis';
+import { isOwnDeployment } from './own-deployment';
 import type { ReadStack } from './read-stacks';
 import type { Round } from './rounds';
 import { readEarlierForms, readOwnImages } from './rule-inputs';
@@ -76,7 +77,7 @@ async function checkSafely(round: Round, options: CheckOptions, request: Analysi
   const { stacks, neighbours } = round;
   const { runSteps = runToCompletion } = request;
 
-  const all = [...stacks, ...neighbours].map((read, index) => toCheck(read, index >= stacks.length));
+  const all = [...stacks, ...neighbours].map((read, index) => toCheck(read, index >= stacks.length, request));
   const found = await runSteps(catching(checkEachStack(all, options)));
   if (typeof found !== 'string') {
     const results = stacks.map(({ opened, stack, written, isUnsure, swarm }, index) => {
@@ -111,12 +112,14 @@ function* catching<Result>(steps: Generator<void, Result>): Generator<void, Resu
 const toCheck = (
   { opened, stack, written, knownName, dotEnv, isBaseAssumed }: ReadStack,
   isNeighbour: boolean,
+  request: AnalysisRequest,
 ): StackToCheck => ({
   stack: written,
   name: knownName,
   shownName: stack,
   dotEnv,
   loadsDotEnv: opened.evidence?.loadsDotEnv,
+  isOwnDeployment: isOwnDeployment({ opened, stack }, request),
   isBaseAssumed,
   isNeighbour,
 });

@@ -28,11 +28,12 @@ export function judgeSwarm(
   { problems: found, ...facts }: Examination,
   gate: Gate = defaultGate,
   stack?: string,
+  planned?: readonly Judgement[],
 ): JudgedSwarm {
   const { examined, lacksConnections, wait } = facts;
   const problems = found.map((problem): ExaminedProblem => ({ ...problem, stack }));
   const silenced = new Set(problems.filter(({ isSilenced }) => isSilenced));
-  const judgements = judge(problems, { gate, silenced, isWait: wait !== undefined });
+  const judgements = judge(problems, { gate, silenced, planned, isWait: wait !== undefined });
 
   // A wait is about one deployment, but "well" must not hide an old error in a log.
   const isShown = ({ isListed, level, code }: Finding) =>
@@ -40,7 +41,7 @@ export function judgeSwarm(
   const findings = foldSpecs(judgements.filter(isShown)).sort(byLevel);
 
   const isStopped = judgements.some(stops);
-  const isRead = Boolean(examined ?? wait);
+  const isRead = wait ? wait.outcome !== 'unread' : Boolean(examined);
   const mayPass = isRead && (gate.failOn === 'failure' || !lacksConnections);
   const silencedCount = judgements.filter(({ excuse }) => excuse === 'silenced').length;
   return {

@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { deployStack, loadStack } from '../../stack';
 import { TrialCluster } from '../copy/trial-cluster';
-import { pollStack, waitForStack } from './wait';
+import { pollStack } from './poll-stack';
+import { waitForStack } from './wait';
 
 it('a wait that has seen the stack before knows an earlier fault, also after its tasks have left the history', async () => {
   const trial = await TrialCluster.open({ host: nodeTimers });

@@ -4,6 +4,7 @@ import { findCutOffNodes } from '../../observation/gossip';
 import { withTimeout } from '../../observation/requests';
 import type { ExaminedSwarm } from '../../rules/in-swarm';
 import { readManagerImages } from '../../stack/images/manager-images';
+import { withoutRecords } from '../../stack/releases/labels';
 import { readManagerFacts } from '../connections/manager/read';
 import { stackServiceFilter } from './report';
 
@@ -24,7 +25,7 @@ export async function readForReport(
   const [configs, volumes, images] = await Promise.all([
     listIf(
       containers.some(({ Configs }) => Configs?.length),
-      () => client.configs.list(),
+      () => client.configs.list().then(withoutRecords),
     ),
     listIf(
       containers.some(({ Mounts }) => Mounts?.some(({ Type }) => Type === 'volume')),

@@ -70,11 +70,14 @@ export interface Examination extends Diagnosis {
 export interface WaitEnd {
   readonly stack: string;
   readonly took: string;
-  readonly outcome: 'steady' | 'failed' | 'open';
+  /** It is `unread` if the time ran out while the swarm couldn't be read. */
+  readonly outcome: 'steady' | 'failed' | 'open' | 'unread';
   /** The names of the services that the wait left out. */
   readonly excused: string;
   /** The evidence for steady tasks. A report prints it if it passes. */
   readonly basis?: Message | undefined;
+  /** The facts that this sentence lists. */
+  readonly evidence?: readonly Message[] | undefined;
 }
 
 /** The results of a swarm's connections on a copy, or the reason why there are none. */

@@ -47,6 +47,8 @@ function summarizeWait(
   { findings, lacksConnections }: JudgedSwarm,
 ): Message {
   if (outcome === 'failed') return say('The deployment of {0} has failed after {1}.', stack, took);
+  if (outcome === 'unread')
+    return say("The state of {0} is unknown after {1}, because the swarm can't be read.", stack, took);
   if (outcome === 'open') return say("The stack {0} isn't well after {1}, and the time is up.", stack, took);
 
   if (findings.some((one) => stops(one) || one.level === 'harm'))

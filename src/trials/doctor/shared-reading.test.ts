@@ -2,8 +2,8 @@ import { expect, it, onTestFinished } from 'vitest';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { stackLabel } from '../../stack/convert/namespace';
 import { TrialCluster } from '../copy/trial-cluster';
+import { pollStack } from './poll-stack';
 import { SharedReading } from './shared-reading';
-import { pollStack } from './wait';
 
 /** Reads a swarm with the stacks `shop` and `mail` once. `isNew` says whether a later wait gets a new reading. */
 async function readTwoStacks() {

@@ -57,7 +57,9 @@ export function reportOfWait({
   );
   const isDeadDependency = ({ service, state }: WatchedService) => state.kind === 'sick' && used.has(service);
 
-  const problems = services.flatMap((entry): SwarmProblem[] => {
+  // What an earlier poll has left open may be well by now.
+  const isUnread = !outcome && problem !== undefined;
+  const problems = (isUnread ? [] : services).flatMap((entry): SwarmProblem[] => {
     const { service, state } = entry;
     const explain = (found: ServiceProblem) =>
       explained.get(service.ID)?.find(({ code }) => code === found.code) ?? found;
@@ -76,14 +78,18 @@ export function reportOfWait({
     (entry) => entry.state.kind !== 'well' && !failures.has(entry.service) && !isDeadDependency(entry),
   );
   const excused = shortList(faults.problems.map(({ subject }) => subject.name));
-  const basis = outcome === 'well' ? basisOf(services, swarm) : undefined;
+  const evidence = outcome === 'well' ? listEvidence(services, swarm) : undefined;
+  const basis =
+    evidence &&
+    say('Services may still fail later. This command reports success (exit status 0) based on {0}.', evidence);
   return {
     wait: {
       stack,
       took: durationOf(took),
-      outcome: outcome === 'well' ? 'steady' : (outcome ?? 'open'),
+      outcome: outcome === 'well' ? 'steady' : (outcome ?? (isUnread ? 'unread' : 'open')),
       excused,
       basis,
+      evidence,
     },
     problems: [...mergeByCause(dependenciesFirst(problems, swarm)), ...faults.problems].map(faults.explain),
     unchecked: [
@@ -141,7 +147,7 @@ export function oneShotHint(services: readonly WatchedService[]): Message | unde
 }
 
 /** Describes the evidence behind a successful wait, such as passed health checks or uptime. */
-function basisOf(services: readonly WatchedService[], swarm: Observation): Message {
+function listEvidence(services: readonly WatchedService[], swarm: Observation): Message[] {
   const running = services.filter(({ state }) => state.running > 0);
   const checked = running.filter(({ service }) => hasHealthCheck(service.Spec.TaskTemplate));
   const timed = running.filter(({ service }) => !hasHealthCheck(service.Spec.TaskTemplate));
@@ -163,10 +169,7 @@ function basisOf(services: readonly WatchedService[], swarm: Observation): Messa
         ]
       : []),
   ];
-  return say(
-    'Services may still fail later. This command reports success (exit status 0) based on {0}.',
-    facts.length > 0 ? facts : [say('the fact that the stack has no tasks to run')],
-  );
+  return facts.length > 0 ? facts : [say('the fact that the stack has no tasks to run')];
 }
 
 /** Formats a service's progress, such as "2/3, starting". */

@@ -12,7 +12,6 @@ import { listForeignNetworks } from '../../diagnosis/wait-scope';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { compareNatural } from '../../formats/natural';
 import { publishesPorts } from '../../observation/ends';
 import { withMemory } from '../../observation/history/memory';
 import { LogReader } from '../../observation/logs';
@@ -20,13 +19,14 @@ import { byID, tasksByService } from '../../observation/observation';
 import { forEachConcurrently, withTimeout } from '../../observation/requests';
 import { quoteErrorLine } from '../../rules/tasks/failures';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
-import { imageLabel, stackLabel } from '../../stack/convert/namespace';
+import { imageLabel } from '../../stack/convert/namespace';
 import { hasRouteLabels } from '../connections/roles';
 import { isSameValue } from '../run/prepared/edits';
 import type { Look } from './after-wait';
 import { completeWait, examineStack } from './after-wait';
 import type { Excuse } from './known-faults';
 import { KnownFaults } from './known-faults';
+import { pollStack } from './poll-stack';
 import { readForReport } from './read-for-report';
 import type { Examination } from './report';
 import type { SharedReading } from './shared-reading';
@@ -66,6 +66,10 @@ export interface StackWaitOptions extends WaitLimits {
   readonly excuses?: Excuse;
   /** What `pollStack` has read right before the deployment. Without it, the wait guesses its start and the earlier faults. */
   readonly before?: Observation | undefined;
+  /** The names of the services to wait for. The default is all of the stack. */
+  readonly only?: readonly string[] | undefined;
+  /** Gets each poll's services of the stack. If it throws, the wait ends with that error. */
+  readonly onPoll?: ((services: readonly Service[], verdict: Verdict) => void) | undefined;
   /** The sites that have to answer. The wait stops their watch at its end. */
   readonly siteWatch?: SiteWatch | undefined;
   /** Set by a caller that waits for several stacks in turn. */
@@ -99,6 +103,8 @@ export async function waitForStack(
     host,
     excuses,
     before,
+    only,
+    onPoll,
     siteWatch,
     reading,
   }: StackWaitOptions,
@@ -148,8 +154,10 @@ export async function waitForStack(
       if (mayAwaitNeighbour(verdict, swarm) && (!neighbours || elapsed() - neighbours.readAt >= delays.neighbours))
         neighbours = { tasks: await readNeighbours(client, seen.services), readAt: elapsed() };
 
-      do verdict = watch.evaluate(seen.services.filter(faults.isAwaited), swarm.tasks ?? [], swarm, neighbours?.tasks);
+      const awaited = seen.services.filter(({ Spec }) => !only || only.includes(Spec.Name));
+      do verdict = watch.evaluate(awaited.filter(faults.isAwaited), swarm.tasks ?? [], swarm, neighbours?.tasks);
       while (await faults.update(verdict, swarm));
+      onPoll?.(seen.services, verdict);
 
       if (!guess) {
         guess = oneShotHint(verdict.services);
@@ -162,6 +170,7 @@ export async function waitForStack(
       }
       const awaitsProxies =
         verdict.outcome === 'well' &&
+        !only &&
         before &&
         seen.now - before.now < minUptime &&
         hasNewLabels(seen.services, before);
@@ -268,25 +277,6 @@ async function reportCrashes(
       task && quoteErrorLine(await readEndOfLog(reader, task, swarm, delays.log).catch(() => []), task, swarm);
     report({ ...problem, evidence: line ? [say('Log: {0}', line)] : problem.evidence });
   });
-}
-
-export async function pollStack(client: EngineClient, stack: string) {
-  const label = [`${stackLabel}=${stack}`];
-  // Tasks are read last, so that they are at least as new as the status of an update.
-  const [info, nodes, services] = await Promise.all([
-    client.system.info(),
-    client.nodes.list(),
-    client.services.list({ filters: { label } }),
-  ]);
-  const tasks = await client.tasks.list({ label });
-  const now = Date.parse(String(info.SystemTime)) || Date.now();
-  return {
-    now,
-    self: info.Swarm,
-    nodes,
-    tasks,
-    services: services.sort((a, b) => compareNatural(a.Spec.Name, b.Spec.Name)),
-  };
 }
 
 type Causes = Pick<WaitResult, 'explained'> & { readonly whole?: Observation };

@@ -4,11 +4,11 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { containsWords } from '../../formats/word-search';
 import type { SwarmProblem } from '../../observation/swarm-problem';
-import type { Age, Excuse, Wording } from '../../problems/judgement';
+import type { Age, Excuse, Judgement, Wording } from '../../problems/judgement';
 import type { Level } from '../../problems/level';
 import { isMilder } from '../../problems/level';
 import type { Problem } from '../../problems/problem';
-import { firstService } from '../../problems/problem';
+import { codesOf, firstService } from '../../problems/problem';
 import { causeOf } from '../../rules/codes';
 import { doubtPlace, isDataProblem } from '../../rules/data/left-data';
 import { movedData } from '../../rules/data/moved-data';
@@ -69,6 +69,18 @@ const exceptions: readonly Exception[] = [
       kind === 'connection'
         ? { message: say('Already failing: {0}', [message]), clause: 'a connection fails already' }
         : { clause: 'the files have an older problem' },
+  },
+  {
+    excuse: 'passed-in-plan',
+    applies: hasPassedInPlan,
+    reason: say('The plan has let it pass, because it isn’t new.'),
+    lowersTo: 'note',
+  },
+  {
+    excuse: 'new-volume',
+    applies: (problem, { newVolumes }) => isDataProblem(problem) && newVolumes?.has(problem.volume),
+    reason: say('The volume came with the release that is taken back, and it stays on its node.'),
+    lowersTo: 'note',
   },
   {
     excuse: 'guessed-owner',
@@ -199,6 +211,17 @@ function isSparedByTrial(problem: Problem, plan: Plan): boolean {
   const isBroughtIn = keys && (changeOf(plan, name) === 'create' || changesKey(plan, name, keys));
 
   return plan.refusal === undefined && !(isBroughtIn && plan.rollouts.some(({ service }) => service === name));
+}
+
+/** A task that fails during a wait always counts. */
+function hasPassedInPlan(problem: Problem, { planned = [] }: Case): boolean {
+  const names = [...(problem.services ?? []), problem.subject?.name];
+  const isSame = (old: Judgement) =>
+    [old.problem, ...(old.fileProblems ?? [])].flatMap(codesOf).some((code) => codesOf(problem).includes(code)) &&
+    old.services?.some((name) => names.includes(name));
+
+  const isExcused = ({ age, excuse }: Judgement) => age === 'old' || excuse === 'new-volume';
+  return !(problem as SwarmProblem).endsWait && planned.some((old) => isExcused(old) && isSame(old));
 }
 
 function besideRunningTasks(problem: Problem): Level {

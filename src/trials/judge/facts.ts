@@ -27,6 +27,10 @@ export interface Facts {
   readonly isSimulated?: boolean | undefined;
   /** True if the problems are those at the end of a wait. */
   readonly isWait?: boolean | undefined;
+  /** The judgements of the plan that came before that wait. */
+  readonly planned?: readonly Judgement[] | undefined;
+  /** The volumes and folders that came with the release that a rollback takes back. */
+  readonly newVolumes?: ReadonlySet<string>;
 }
 
 /** A commit or a running stack, with its problems paired against the present ones. */

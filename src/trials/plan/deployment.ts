@@ -1,36 +1,49 @@
 // The result of deploying a stack to a swarm's copy, with the specs that Docker would send to the original.
 
-import type { Service, ServiceSpec, TaskSpec } from '../../api';
+import type { Service, ServiceSpec } from '../../api';
 import { incremented } from '../../api/exact-integers';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { isJob } from '../../observation/observation';
 import { imageFacts, onlySoundsMissing } from '../../simulation/daemon/images/facts';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
+import { specInFiles } from '../../stack/change/file-values';
 import { movedPorts } from '../../stack/change/moved-ports';
 import { imageOf, queriesRegistry, withoutDigest } from '../../stack/change/specs';
 import { namesByID } from '../../stack/compare/compare-stack';
 import { minimalUpdateSpec } from '../../stack/compare/minimal-update-spec';
+import type { ComposeConfig } from '../../stack/compose/types';
 import { imageLabel } from '../../stack/convert/namespace';
 import { deployStack } from '../../stack/deploy/deploy';
-import { pinImage, taggedImage, withDigest, withTag } from '../../stack/deploy/image';
+import { pinImage, taggedImage, withDigest, withImageOf, withTag } from '../../stack/deploy/image';
+import type { Prerequisites } from '../../stack/releases/order';
+import { findPrerequisites, inWritingOrder, withServiceOrder } from '../../stack/releases/order';
+import { readState } from '../../stack/releases/state';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { PlanOptions } from './plan';
 import type { MadeChange } from './services';
+
+/** Waits until the services have settled. `sent` has the specs that were written since the last wait. */
+export type AwaitServices = (names: readonly string[], sent: ReadonlyMap<string, ServiceSpec>) => Promise<unknown>;
 
 /** Deploys the stack in the trial. `staying` names the services whose specs already match the files. */
 export async function deploy(
   trial: TrialCluster,
   options: PlanOptions,
   staying: ReadonlySet<string>,
+  awaitServices?: AwaitServices,
 ): Promise<MadeChange> {
-  const { stack, loaded, prune, read, signal, cluster } = options;
+  const { stack, prune, read, signal, cluster } = options;
+  const { config, prerequisites } = orderServices(options);
   const { client } = trial;
   const reasons = new Map<string, Message>();
   const sent = new Map<string, ServiceSpec>();
   let names: ReadonlyMap<string, string> | undefined;
   const finish = async (wanted: ServiceSpec, service?: Service): Promise<ServiceSpec | undefined> => {
     const { Name } = wanted;
+    const needed = prerequisites?.get(Name);
+    if (needed) await awaitServices?.(needed, sent);
+
     const image = taggedImage(imageOf(wanted.TaskTemplate));
     const resolved = await resolve(trial, options, wanted, service);
     if (!service) {
@@ -50,8 +63,7 @@ export async function deploy(
       reasons.set(Name, say('the image’s tag now has the digest {0}', is.replace(/.*@(.{19}).*/, '$1')));
     } else if (was !== is && withoutDigest(was) === is && queriesRegistry(options, image, stored)) {
       const answer = options.registry?.get(image);
-      const isPrivate =
-        (answer?.kind === 'found' && answer.needsLogin) || (answer?.kind === 'unknown' && answer.isDenied);
+      const isPrivate = answer?.kind === 'unknown' && answer.isDenied;
       reasons.set(
         Name,
         isPrivate
@@ -81,13 +93,9 @@ export async function deploy(
     return spec;
   };
   const silent = () => {};
-  // Docker deploys services in random order, so try the worst: the service that takes over a port goes first, while the
-  // port is still in use.
-  const { services } = loaded.config;
-  const taker = movedPorts(options)[0]?.to;
   const refusal = await deployStack(
     client,
-    { ...loaded.config, services: { ...(taker !== undefined && { [taker]: services[taker]! }), ...services } },
+    config,
     { stack, prune, finish, createsFolders: trial.isExact ? false : undefined },
     { read, out: silent, err: silent, signal },
   ).then(
@@ -95,6 +103,25 @@ export async function deploy(
     (error: Error) => error.message,
   );
   return { refusal, reasons, sent };
+}
+
+/**
+ * `swarmscope deploy` has an order that works. Docker's is random, so the trial takes the worst: the service that takes
+ * over a port goes first, while the port is still in use.
+ */
+function orderServices(options: PlanOptions): { config: ComposeConfig; prerequisites?: Prerequisites } {
+  const { stack, cluster = {}, isOwnDeployment } = options;
+  const { config } = options.loaded;
+  if (isOwnDeployment) {
+    const wanted = Object.keys(config.services).flatMap((key) => specInFiles(key, options) ?? []);
+    const prerequisites = findPrerequisites(config, stack, wanted);
+    const specs = inWritingOrder(wanted, readState(cluster, stack), prerequisites);
+    return { config: withServiceOrder(config, stack, specs), prerequisites };
+  }
+
+  const [move] = movedPorts(options);
+  const taker = Object.entries(config.services).find(([key]) => key === move?.to);
+  return { config: taker ? { ...config, services: { [taker[0]]: taker[1], ...config.services } } : config };
 }
 
 /**
@@ -112,16 +139,21 @@ async function resolve(
   const answer = options.registry?.get(image);
   const isAssumed = !trial.isExact && answer?.kind !== 'missing' && onlySoundsMissing(image, options.images);
   if (answer?.kind === 'found' || answer?.kind === 'local' || isAssumed) trial.provideImage(image);
+
+  const prepared = options.preparedSpecs?.get(given.Name)?.TaskTemplate;
+  if (prepared && imageOf(prepared).includes('@')) {
+    if (answer?.kind === 'found') trial.provideImage(imageOf(prepared));
+    return withImageOf(prepared, spec);
+  }
+
   if (!queriesRegistry(options, written, stored))
     return stored?.Labels?.[imageLabel] === written ? withImageOf(stored.TaskTemplate, spec) : spec;
   if (answer?.kind === 'found') {
-    if (answer.needsLogin && !options.withRegistryAuth) return spec;
     const result = withDigest(spec, answer.found);
     trial.provideImage(imageOf(result.TaskTemplate));
     return result;
   }
-  if (answer && (answer.kind !== 'unknown' || (answer.isDenied && (answer.isFinal || !options.withRegistryAuth))))
-    return spec;
+  if (answer && (answer.kind !== 'unknown' || answer.isDenied)) return spec;
   const tasks = service ? [...trial.swarm.store.tasksOfService(service.ID).values()] : [];
   const known = [stored?.TaskTemplate, ...tasks.map(({ Spec }) => Spec), service?.PreviousSpec?.TaskTemplate].find(
     (task) => task && [imageOf(task), withoutDigest(imageOf(task))].map(taggedImage).includes(image),
@@ -153,17 +185,6 @@ function findRecordedPlatforms(image: string, { images, cluster, isPresumedWorki
       const [OS, architecture] = platform.split('/');
       return { OS, Architecture: architecture === 'arm' ? (armNode ?? architecture) : architecture };
     });
-}
-
-function withImageOf(other: TaskSpec, spec: ServiceSpec): ServiceSpec {
-  const { ContainerSpec, Placement } = spec.TaskTemplate;
-  const Platforms = other.Placement?.Platforms;
-  const TaskTemplate = {
-    ...spec.TaskTemplate,
-    ContainerSpec: { ...ContainerSpec, Image: imageOf(other) },
-    ...(!sameSpec(Platforms, Placement?.Platforms) && { Placement: { ...Placement, Platforms } }),
-  };
-  return { ...spec, TaskTemplate };
 }
 
 /**

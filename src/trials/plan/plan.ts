@@ -1,9 +1,10 @@
-import type { DnsHop, ProfileName } from '../../api';
+import type { DnsHop, ProfileName, ServiceSpec } from '../../api';
 import type { QuotedOutput } from '../../formats/credentials/private-texts';
 import type { Quorum } from '../../observation/quorum';
 import type { PlannedRollout } from '../../observation/rollout';
 import type { Judgement } from '../../problems/judgement';
 import type { Problem } from '../../problems/problem';
+import type { ReleaseInputs } from '../../rules/on-copy';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { Files } from '../../simulation/unix/files';
 import type { RegistryAnswers } from '../../stack/change/registry';
@@ -108,7 +109,7 @@ export interface EarlierStacks {
   readonly disk: Files | undefined;
 }
 
-export interface PlanOptions extends Partial<CompleteStack> {
+export interface PlanOptions extends Partial<CompleteStack>, ReleaseInputs {
   readonly stack: string;
   readonly loaded: LoadedStack;
   /** The current cluster. If absent, the plan assumes a cluster that fits the stack. */
@@ -124,6 +125,8 @@ export interface PlanOptions extends Partial<CompleteStack> {
   /** True if the invented swarm fits the stack, but the trial leaves it out. Its plan has only the assumptions. */
   readonly isSkipped?: boolean;
   readonly prune?: boolean;
+  /** The specs that `deploy` has prepared, by name. */
+  readonly preparedSpecs?: ReadonlyMap<string, ServiceSpec> | undefined;
   readonly earlier?: EarlierStacks;
   readonly resolveImage?: ResolveImage;
   readonly withRegistryAuth?: boolean;

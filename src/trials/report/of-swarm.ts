@@ -36,6 +36,21 @@ export function reportOfSwarm(judged: JudgedSwarm): Report {
   };
 }
 
+/** The short report of a release that is well: its evidence, and only the problems that may stop a stricter gate. */
+export function reportOfWellStack(judged: JudgedSwarm, release: number | undefined): Report {
+  const { title, basis, problems, ...report } = reportOfSwarm(judged);
+  const evidence = judged.wait?.evidence?.map(line) ?? [];
+  const own = release === undefined ? '' : ` It runs release ${release}.`;
+
+  return {
+    ...report,
+    title: title + own,
+    basis: { ...basis, swarm: [...evidence.map((text) => `Seen: ${text}.`), ...basis.swarm] },
+    problems,
+    sections: [],
+  };
+}
+
 /** Returns one entry for each kind of note. A note about a task quotes its log, so it stands alone. */
 function noteEntries(notes: readonly Judgement<SwarmProblem>[]): Entry[] {
   return [...groupBy(notes, (note) => (note.problem.task ? note : note.code)).values()].flatMap(

@@ -54,6 +54,7 @@ export function problemsOf(plans: readonly JudgedPlan[], options: ProblemOptions
 /** False for the problems that a report lists among its warnings, notes or effects. */
 export function needsAttention({ problem, level, outcome, excuse }: Judgement): boolean {
   if (outcome !== 'passes' || problem.kind === 'outage' || problem.code === revertedChange.code) return true;
+  if (causeOf(problem)?.isInHeadline) return true;
   return excuse === 'unknown-age' ? problem.level === 'failure' : breaks(problem) || level === 'doubt';
 }
 

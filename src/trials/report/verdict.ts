@@ -6,6 +6,7 @@ import { say } from '../../formats/message';
 import { shortList } from '../../observation/swarm-problem';
 import { stops } from '../../problems/judgement';
 import { breaks, byLevel } from '../../problems/level';
+import { causeOf } from '../../rules/codes';
 import { serviceOrder } from '../../rules/ports/service-order';
 import { defaultedValue } from '../../rules/variables/defaulted-value';
 import { emptiedValue } from '../../rules/variables/emptied-value';
@@ -85,8 +86,10 @@ const severalConnections: Readonly<Record<string, string>> = {
   'a connection fails already': 'connections fail already',
 };
 
-function listDrawbacks(plan: JudgedPlan): string[] {
-  const drawbacks = listedIn(plan).filter((one) => stops(one) || breaks(one.age === 'old' ? one.problem : one));
+export function listDrawbacks(plan: JudgedPlan): string[] {
+  const drawbacks = listedIn(plan).filter(
+    (one) => stops(one) || breaks(one.age === 'old' ? one.problem : one) || causeOf(one)?.isInHeadline,
+  );
 
   return [...groupBy(drawbacks.sort(byLevel), ({ clause = 'the plan has a warning' }) => clause)].map(
     ([clause, { length }]) =>

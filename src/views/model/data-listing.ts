@@ -1,6 +1,7 @@
 import { isEqual } from 'es-toolkit/predicate';
 import type { EngineClient } from '../../client/engine-client';
 import { isRecord } from '../../formats/collections';
+import { withoutRecords } from '../../stack/releases/labels';
 import { describeOutage, outageOf } from './connection';
 import type { DataType, RowObject } from './rows/rows';
 import { byName } from './rows/rows';
@@ -105,7 +106,7 @@ export class DataListing {
 
   async #list(type: DataType): Promise<DataObject[]> {
     if (type === 'volume') return this.#listVolumes();
-    return (await this.client[`${type}s`].list()).map(({ ID, Spec, CreatedAt }) => ({
+    return withoutRecords(await this.client[`${type}s`].list()).map(({ ID, Spec, CreatedAt }) => ({
       type,
       id: ID,
       name: Spec.Name,

@@ -22,6 +22,8 @@ export interface ClusterView {
   readonly networks?: readonly NetworkResource[];
   readonly secrets?: readonly Secret[];
   readonly configs?: readonly Config[];
+  /** The configs that record releases. They are not among `configs`, and a snapshot has none. */
+  readonly records?: readonly (Pick<Config, 'Spec'> & Partial<Config>)[] | undefined;
   readonly tasks?: readonly Task[];
   /** True for snapshots from earlier releases, which hold only the tasks that are meant to run. */
   readonly lacksHistory?: boolean;

@@ -1,8 +1,9 @@
 import type { ServiceSpec } from '../../../api';
 import { incremented } from '../../../api/exact-integers';
+import { loadForDeployment } from '../../../deploy/load/load';
 import { deployStack } from '../../../stack/deploy/deploy';
 import type { StackFiles } from '../../../stack/deploy/read';
-import { beforeDeploy, readStack } from '../../../stack/deploy/read';
+import { beforeDeploy } from '../../../stack/deploy/read';
 import { removeStack } from '../../../stack/deploy/remove';
 import type { TrialCluster } from '../../copy/trial-cluster';
 import { findService } from './judge';
@@ -77,12 +78,12 @@ export async function perform(trial: TrialCluster, action: Acting, files: StackF
 }
 
 async function deploy({ client }: TrialCluster, action: Of<'deploy'>, files: StackFiles): Promise<void> {
-  const loaded = await readStack(action.files, { ...files, env: { ...files.env, ...action.env } });
+  const { loaded, read } = await loadForDeployment(action.files, { ...files, env: { ...files.env, ...action.env } });
   const { refusal } = beforeDeploy(loaded);
   if (refusal !== undefined) throw new Error(refusal);
   const silent = () => {};
   const { stack, prune } = action;
-  await deployStack(client, loaded.config, { stack, prune }, { read: files.read, out: silent, err: silent });
+  await deployStack(client, loaded.config, { stack, prune }, { read, out: silent, err: silent });
 }
 
 async function change(trial: TrialCluster, name: string, edit: (spec: ServiceSpec) => ServiceSpec): Promise<void> {

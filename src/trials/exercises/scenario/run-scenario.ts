@@ -1,4 +1,5 @@
 import { isTerminal } from '../../../api';
+import { loadForDeployment } from '../../../deploy/load/load';
 import { lastingTime } from '../../../diagnosis/state';
 import { formatDuration } from '../../../formats/duration';
 import type { HostTimers } from '../../../simulation/engine/lifecycle/pacer';
@@ -6,7 +7,6 @@ import type { Files } from '../../../simulation/unix/files';
 import type { ClusterView } from '../../../stack/checks';
 import { scopedName } from '../../../stack/convert/namespace';
 import type { StackFiles } from '../../../stack/deploy/read';
-import { readStack } from '../../../stack/deploy/read';
 import type { Place } from '../../../stack/yaml/reader';
 import type { FittingCluster } from '../../complete/fitting/fitting-cluster';
 import { fittingCluster } from '../../complete/fitting/fitting-cluster';
@@ -125,12 +125,12 @@ async function clusterForTest(
   const missed = new Map<string, Neighbour>();
   for (const [index, { action }] of steps.entries()) {
     if (action.do !== 'deploy') continue;
-    const loaded = await readStack(action.files, { ...files, env: { ...files.env, ...action.env } }).catch(
-      () => undefined,
-    );
+    const env = { ...files.env, ...action.env };
+    const { loaded, read = files.read } =
+      (await loadForDeployment(action.files, { ...files, env }).catch(() => undefined)) ?? {};
     for (const name of Object.keys(loaded?.config.services ?? {})) own.add(name).add(scopedName(action.stack, name));
     if (loaded) {
-      const asking = { stack: action.stack, loaded, read: files.read, host, profile, images, signal };
+      const asking = { stack: action.stack, loaded, read, host, profile, images, signal };
       for (const neighbour of await cachedNeighbours(files, asking)) missed.set(neighbour.host, neighbour);
     }
     for (const section of loaded ? sections : []) {

@@ -12,6 +12,8 @@ export interface SentStep extends Step {
   readonly id: string;
   /** The spec of an updated object or a new service, as the engine has stored it. Absent if that can't be read. */
   readonly after?: unknown;
+  /** The previous spec of that service. It shows whether another write has followed. */
+  readonly previous?: unknown;
   readonly warnings: readonly string[];
 }
 
@@ -28,12 +30,16 @@ export interface ApplyOptions {
   /** Stops at the first refusal, as `docker stack deploy` does. Otherwise only a refused creation stops the change. */
   readonly stopsAtRefusal?: boolean;
   readonly signal?: AbortSignal;
-  readonly onStep?: (step: Step) => void;
-  /** Runs before each step. If it throws, the step fails without being sent. */
-  readonly beforeStep?: ((step: Step, sent: readonly SentStep[]) => Promise<void>) | undefined;
+  readonly onStep?: ((step: Step) => void) | undefined;
+  /** Runs before each step, and may abort `signal` to keep the step from being sent. */
+  readonly beforeStep?: (step: Step) => Promise<void>;
+  readonly afterStep?: (step: SentStep) => void;
   /** Waits for a moment, in which stopped tasks may leave their networks. */
   readonly pause: () => Promise<unknown>;
 }
+
+export const isWhollySent = ({ failed, unsent, conflicts }: AppliedChange): boolean =>
+  failed.length + unsent.length + conflicts.length === 0;
 
 const dockerVerbs = { create: 'Creating', update: 'Updating', remove: 'Removing' } as const;
 
@@ -45,6 +51,8 @@ const maxRetries = 20;
 const versionInPath = /(?<=[?&]version=)\d+/;
 export const staleVersion = /update out of sequence/;
 export const tasksStillAttached = /in use by task|active endpoints/;
+/** The allocator frees a port a moment after its service has given it up. */
+const portStillHeld = /port '\d+' is already in use/;
 
 /** Checks all objects, and then sends the steps in order. After a conflict in that check, it sends nothing. */
 export async function applyChange<T>(
@@ -58,17 +66,19 @@ export async function applyChange<T>(
   const ids = new Map<string, string>();
 
   for (const [index, step] of change.steps.entries()) {
+    if (conflicts.length === 0 && !options.signal?.aborted) await options.beforeStep?.(step);
     if (conflicts.length > 0 || options.signal?.aborted) break;
+
     const request = { ...step.request, body: withIDs(step.request.body, ids) };
     const stopsTasks = sent.some(({ kind }) => kind === 'services');
     try {
-      await options.beforeStep?.(step, sent);
       options.onStep?.(step);
       const outcome = await sendStep(client, { ...step, request }, stopsTasks ? options.pause : undefined);
       if ('now' in outcome) conflicts.push(outcome);
       else {
         sent.push(outcome);
         ids.set(createdID(index), outcome.id);
+        options.afterStep?.(outcome);
       }
     } catch (error) {
       failed.push({ step, error });
@@ -99,7 +109,7 @@ export async function sendStep(
 
     const refusal = refusalOf(request, status, body);
     if (retries === maxRetries) throw refusal;
-    if (pause && tasksStillAttached.test(refusal.message)) await pause();
+    if (pause && (tasksStillAttached.test(refusal.message) || portStillHeld.test(refusal.message))) await pause();
     else if (!staleVersion.test(refusal.message)) throw refusal;
   }
 }
@@ -113,7 +123,7 @@ async function sentStep(client: EngineClient, step: Step, answer: unknown): Prom
 
   // The engine adds defaults and replaces names with IDs. Undo must not take those for somebody's later edits.
   const stored = await readObject(client, step.kind, id).catch(() => undefined);
-  return { ...step, id, warnings, after: stored?.spec };
+  return { ...step, id, warnings, after: stored?.spec, previous: stored?.previousSpec };
 }
 
 function withIDs(value: unknown, ids: ReadonlyMap<string, string>): unknown {

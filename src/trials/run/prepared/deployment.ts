@@ -1,37 +1,28 @@
 import type { Service, ServiceSpec } from '../../../api';
 import type { EngineClient } from '../../../client/engine-client';
-import type { RegistryAnswers } from '../../../stack/change/registry';
-import { withRegistryAnswer } from '../../../stack/change/registry';
-import { queriesRegistry } from '../../../stack/change/specs';
 import type { ComposeConfig } from '../../../stack/compose/types';
-import { imageLabel, stackLabel } from '../../../stack/convert/namespace';
+import { stackLabel } from '../../../stack/convert/namespace';
 import type { DeployedService, DeployOptions, StackHost } from '../../../stack/deploy/deploy';
 import { deployStack } from '../../../stack/deploy/deploy';
-import { withTag } from '../../../stack/deploy/image';
+import { withImageOf } from '../../../stack/deploy/image';
 import type { PreparedChange, Step } from './prepare';
 import { prepareChange } from './prepare';
 
-export interface DeploymentInputs
-  extends Pick<DeployOptions, 'stack' | 'prune' | 'createsFolders' | 'registryAuth' | 'resolveImage'> {
+export interface DeploymentInputs extends Pick<DeployOptions, 'stack' | 'prune' | 'createsFolders' | 'registryAuth'> {
   readonly config: ComposeConfig;
   readonly read: StackHost['read'];
   /** The stack's services, as the user or the plan has seen them. */
   readonly running: readonly Service[];
-  /** The registries' answers that the forecast gets too. Without them, the deployment asks for the digests itself. */
-  readonly registry?: RegistryAnswers;
+  /** The specs that the plan has judged, by name. Without them, the deployment asks for the digests itself. */
+  readonly specs?: ReadonlyMap<string, ServiceSpec>;
 }
 
 /** Prepares `docker stack deploy`. Throws Docker's error if the command would stop before it sends a service. */
 export async function prepareDeployment(
   client: EngineClient,
-  { config, read, registry, ...options }: DeploymentInputs,
+  { config, read, specs, ...options }: DeploymentInputs,
 ): Promise<PreparedChange<DeployedService[]>> {
-  const finish =
-    registry &&
-    (async (spec: ServiceSpec, service?: Service) =>
-      queriesRegistry(options, spec.Labels?.[imageLabel] ?? '', service?.Spec)
-        ? withRegistryAnswer(spec, registry, service?.Spec)
-        : withTag(spec));
+  const finish = specs && (async (spec: ServiceSpec) => withImageOf((specs.get(spec.Name) ?? spec).TaskTemplate, spec));
   const write = (to: EngineClient) => deployStack(to, config, { ...options, finish }, { read, out() {}, err() {} });
   const change = await prepareChange(client, write, options.running);
 

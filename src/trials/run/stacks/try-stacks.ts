@@ -28,8 +28,10 @@ import { copyMountedFiles, mountedFiles, shortenMedia } from '../../copy/mounted
 import { RolloutRecorder } from '../../copy/rollout';
 import { copySettleTimeout, settle } from '../../copy/settled';
 import { TrialCluster } from '../../copy/trial-cluster';
+import type { ChangeContext } from '../../plan/context';
 import { wordsFor } from '../../plan/context';
 import { shownRefusal } from '../../plan/credentials';
+import type { AwaitServices } from '../../plan/deployment';
 import { deploy } from '../../plan/deployment';
 import type { Guess } from '../../plan/guesses';
 import { neighbourhood, networksNear } from '../../plan/neighbourhood';
@@ -39,6 +41,7 @@ import type { RequestedChange, ServicePlan } from '../../plan/services';
 import { createObjectsOfCircles } from '../change/circles';
 import { EarlierState } from '../change/earlier-state';
 import { runToEnd } from '../change/end';
+import { addPrecedents } from '../change/precedents';
 import type { TriedChange } from '../change/result';
 import type { ChangePart } from '../change/try-change';
 import { tryChange } from '../change/try-change';
@@ -155,7 +158,8 @@ async function deployTogether(
         isBackground: options.isNeighbour,
         async make() {
           options.onDeploy?.();
-          const made = { ...(await deploy(trial, options, staying)), requested };
+          const awaitServices = awaitInTrial(trial, { ...options, ...known });
+          const made = { ...(await deploy(trial, options, staying, awaitServices)), requested };
           return earlier?.applyEditedFiles(trial, made) ?? made;
         },
       }),
@@ -177,6 +181,16 @@ async function deployTogether(
   } finally {
     await trial.close();
   }
+}
+
+/** Time passes in the middle of a deployment here, so the tasks that start need their known outcomes already. */
+function awaitInTrial(trial: TrialCluster, context: ChangeContext): AwaitServices {
+  const started = new Set<string>();
+  return (names, sent) => {
+    for (const [name, spec] of sent) if (!started.has(name)) addPrecedents(trial, context, name, spec);
+    for (const name of sent.keys()) started.add(name);
+    return settle(trial, copySettleTimeout, context.signal, (name) => names.includes(name));
+  };
 }
 
 /** The later form of a stack replaces its earlier one, so only a removed stack stays without files. */

@@ -1,0 +1,2 @@
+/** A browser has no Git. */
+export const readCommit = async () => ({ commit: undefined, laterCommits: [] });

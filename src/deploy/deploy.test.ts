@@ -1,0 +1,556 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: stack files have variables of their own
+import { describe, expect, it, vi } from 'vitest';
+import type { TransportRequest } from '../client/transport';
+import { readRecords } from '../stack/releases/record';
+import { openSwarm, tagged } from './testing/machine';
+
+const { newStack, client, trial, carryOut, intercept, dropAt } = await openSwarm();
+
+const pair = (tag: number) => tagged({ a: tag, b: tag });
+const isUpdateOfService = ({ method, path }: TransportRequest) => method === 'POST' && path.startsWith('/services/');
+const refusal = (status: number, message: string) => ({ status, headers: {}, body: { message } });
+const namesOf = async (kind: 'secrets' | 'configs', stack: string) =>
+  (await client[kind].list())
+    .map(({ Spec }) => Spec.Name)
+    .filter((name) => name.startsWith(`${stack}_`))
+    .sort();
+const networks = async () => (await client.networks.list()).map(({ Name }) => Name);
+
+describe('the record', () => {
+  it('has only a result that was seen', async () => {
+    const stack = newStack();
+    for (const [tag, outcome] of (['well', 'failed', 'unchecked', 'abandoned'] as const).entries())
+      expect((await stack.deploy(pair(tag), { outcome })).outcome).toBe(outcome);
+    const broken = await stack.deploy(pair(9), { dialogs: { wait: () => Promise.reject(new Error('gone')) } });
+
+    expect(broken.outcome).toBe('unchecked');
+    expect(await stack.results()).toEqual(['1 succeeded', '2 failed', '3 sent', '4 sent', '5 sent']);
+  });
+
+  it('says that the release is being sent until its last write, and no longer', async () => {
+    const stack = newStack();
+    const seen: unknown[] = [];
+    const look = async () => void seen.push(readRecords(await client.configs.list(), stack.name)[0]?.result);
+    const through = intercept((request) => (isUpdateOfService(request) ? look() : undefined));
+
+    await stack.deploy(pair(1), { client: through, dialogs: { wait: () => look().then(() => 'well') } });
+    expect(seen).toEqual(['sending', 'sending', 'sent']);
+  });
+
+  it('follows one for the state that another tool has made, and only then', async () => {
+    const stack = newStack();
+    await stack.deployWithDocker(pair(1));
+    await stack.deploy(pair(2));
+    await stack.deploy(pair(3));
+    await stack.hotfix('a', 'FIX=1');
+    await stack.deploy(pair(4));
+
+    const records = readRecords(await client.configs.list(), stack.name);
+    expect(records.map(({ result, sender }) => `${result} ${sender}`)).toEqual([
+      'found undefined',
+      'succeeded ann@laptop',
+      'succeeded ann@laptop',
+      'found undefined',
+      'succeeded ann@laptop',
+    ]);
+    await stack.rollBack('previous');
+    expect(await stack.describe()).toBe('a:3 FIX=1, b:3');
+  });
+
+  it('keeps the newest ten, and the last sound one however many have failed', async () => {
+    const stack = newStack();
+    for (let tag = 1; tag <= 13; tag++) await stack.deploy(pair(tag), { outcome: tag <= 2 ? 'well' : 'failed' });
+    expect((await stack.history()).records.map(({ number }) => number)).toEqual([2, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13]);
+
+    await stack.rollBack('before-failure');
+    expect(await stack.describe()).toBe('a:2, b:2');
+    expect((await stack.history()).records).toHaveLength(10);
+  });
+
+  it.each([
+    [400, ['1 succeeded']],
+    [500, ['1 succeeded', '2 unfinished']],
+  ])('stays after a first write with the status %i only if that may have arrived', async (status, results) => {
+    const stack = newStack();
+    await stack.deploy(pair(1));
+    const through = intercept((request) => (isUpdateOfService(request) ? refusal(status, 'no') : undefined));
+
+    const ended = await stack.deploy(pair(2), { client: through });
+    expect([ended.outcome, ended.record?.number, await stack.results()]).toEqual(['stopped', results[1] && 2, results]);
+  });
+
+  it('of a run that died after its last write counts as sent, so that no script takes it back', async () => {
+    const stack = newStack();
+    await stack.deploy(pair(1));
+    await stack.deploy(pair(2), { client: dropAt(3, false) });
+    expect(await stack.results()).toEqual(['1 succeeded', '2 sent']);
+    await expect(stack.rollBack('before-failure')).rejects.toThrow("hasn't failed");
+
+    await stack.deploy(pair(3));
+    expect(await stack.results()).toEqual(['1 succeeded', '2 sent', '3 succeeded']);
+  });
+
+  it('comes first, so nothing is sent if the engine refuses it', async () => {
+    const stack = newStack();
+    const through = intercept(({ path }) => (path === '/configs/create' ? refusal(403, 'forbidden') : undefined));
+    await expect(stack.deploy(pair(1), { client: through })).rejects.toThrow('forbidden');
+    expect(await stack.describe()).toBe('');
+  });
+});
+
+describe('an unchanged stack', () => {
+  async function deployAgain(file: object, way: Parameters<ReturnType<typeof newStack>['deploy']>[1] = {}, first = {}) {
+    const stack = newStack();
+    await stack.deploy(file, { files: way.files, ...first });
+    const wait = vi.fn(async () => 'well' as const);
+    const { outcome, applied, record } = await stack.deploy(file, { ...way, dialogs: { wait } });
+    return {
+      outcome,
+      writes: Boolean(applied?.sent.length),
+      waits: wait.mock.calls.length > 0,
+      record: record?.number,
+    };
+  }
+  const idle = { outcome: 'unchanged', writes: false, waits: false, record: undefined };
+  const awaited = { ...idle, outcome: 'well', writes: true, waits: true };
+  const single = (settings: object, rest = {}) => ({ services: { a: { image: 'acme/a:1', ...settings } }, ...rest });
+
+  it('gets no write, no wait and no record', async () => {
+    const file = single({ configs: ['page'] }, { configs: { page: { file: 'page' } } });
+    expect(await deployAgain(file, { files: { page: 'text' } })).toEqual(idle);
+  });
+
+  it('gets the new login, and a wait for a site', async () => {
+    expect(await deployAgain(pair(1), { loginOf: () => 'e30=' })).toEqual({ ...idle, writes: true });
+    expect(await deployAgain(pair(1), { session: { alwaysWaits: true } })).toEqual({ ...awaited, writes: false });
+  });
+
+  it('is sent and awaited if it has a job, is sick, or has failed', async () => {
+    expect(await deployAgain(single({ command: 'true', deploy: { mode: 'replicated-job' } }))).toEqual(awaited);
+    expect(await deployAgain(single({ deploy: { placement: { constraints: ['node.id==none'] } } }))).toEqual(awaited);
+    expect(await deployAgain(pair(1), {}, { outcome: 'failed' })).toEqual({ ...awaited, record: 2 });
+  });
+
+  it('gets a record if a variable has become a default', async () => {
+    const file = single({ image: 'acme/a:${TAG:-1}' });
+    expect(await deployAgain(file, {}, { env: { TAG: '1' } })).toEqual({ ...idle, writes: true, record: 2 });
+  });
+
+  it('is no longer unchanged with another label of a config', async () => {
+    const stack = newStack();
+    const file = (team: string) => single({}, { configs: { page: { file: 'page', labels: { team } } } });
+    await stack.deploy(file('red'), { files: { page: 'text' } });
+    expect((await stack.deploy(file('blue'), { files: { page: 'text' } })).outcome).toBe('well');
+  });
+});
+
+describe('two runs', () => {
+  it('never share a number: the later one has to plan again, and sends nothing', async () => {
+    const stack = newStack();
+    await stack.deploy(pair(1));
+    const late = await stack.release(pair(2));
+    await stack.deploy(pair(3));
+    await expect(carryOut(late, {})).rejects.toThrow('another run has begun');
+
+    let other: Promise<unknown> | undefined;
+    const through = intercept(
+      async ({ path }) => void (path === '/configs/create' && (await (other ??= stack.deploy(pair(4))))),
+    );
+    await expect(stack.deploy(pair(5), { client: through })).rejects.toMatchObject({ name: 'OutdatedPlan' });
+    expect(await stack.describe()).toBe('a:4, b:4');
+  });
+
+  it.each(['well', 'failed', 'unchecked'] as const)(
+    'one that is replaced says by whom, even if it was %s',
+    async (outcome) => {
+      const stack = newStack();
+      const other = () => stack.deploy(tagged({ a: 1, b: 2 }), { session: { sender: 'ci@runner' } });
+      const ended = await stack.deploy(pair(1), { dialogs: { wait: () => other().then(() => outcome) } });
+
+      expect(ended).toMatchObject({
+        outcome: 'replaced',
+        replaced: { services: [`${stack.name}_b`], by: { sender: 'ci@runner' } },
+      });
+      expect(await stack.results()).toEqual(['1 replaced', '2 succeeded']);
+    },
+  );
+
+  it('a removed or an added service replaces a release too, and has no sender', async () => {
+    for (const tags of [{ a: 1 }, { a: 1, b: 1, c: 1 }] as const) {
+      const stack = newStack();
+      const wait = () => stack.deployWithDocker(tagged(tags)).then(() => 'well' as const);
+      expect(await stack.deploy(pair(1), { dialogs: { wait } })).toMatchObject({
+        outcome: 'replaced',
+        replaced: { by: undefined },
+      });
+    }
+  });
+
+  it.each([1, 2])('a write right after ours is not taken for the engine’s form of it (tag %i)', async (tag) => {
+    const stack = newStack();
+    await stack.deploy(pair(1), { outcome: 'failed' });
+    const through = intercept(async (request) => {
+      if (!isUpdateOfService(request) || !JSON.stringify(request.body).includes('acme/b')) return undefined;
+      const answer = await client.transport.request(request);
+      await stack.hotfix('b', 'FIX=1');
+      return answer;
+    });
+    expect((await stack.deploy(pair(tag), { client: through })).outcome).toBe('replaced');
+  });
+
+  it.each([
+    ['failed', 'failed'],
+    ['well', 'replaced'],
+  ] as const)('Docker’s own rollback is no replacement, and never a success (%s)', async (waited, outcome) => {
+    const stack = newStack();
+    await stack.deploy(pair(1));
+    const wait = async () => {
+      const { ID, Version, Spec } = await client.services.inspect(`${stack.name}_a`);
+      await client.services.update(ID, Version.Index, Spec, { rollback: 'previous' });
+      return waited;
+    };
+    expect((await stack.deploy(pair(2), { dialogs: { wait } })).outcome).toBe(outcome);
+    expect((await stack.history()).unwritten).toEqual([]);
+  });
+});
+
+it('a setting that the engine drops is neither a replacement nor a change by another tool', async () => {
+  const stack = newStack();
+  const older = intercept((request) => {
+    const body =
+      request.body && JSON.parse(JSON.stringify(request.body, (key, value) => (key === 'Sysctls' ? undefined : value)));
+    return client.transport.request({ ...request, body });
+  });
+  for (const tag of [1, 2])
+    expect(
+      (await stack.deploy(tagged({ a: tag }, { sysctls: ['net.core.somaxconn=9'] }), { client: older })).outcome,
+    ).toBe('well');
+  expect(await stack.results()).toEqual(['1 succeeded', '2 succeeded']);
+});
+
+it.each([
+  ['The swarm does not have a leader.', 3, 'well'],
+  ['The swarm does not have a leader.', Infinity, 'unchecked'],
+  ['permission denied', 1, 'unchecked'],
+])('success needs a last look at the swarm (%s, %d times)', async (message, times, outcome) => {
+  const stack = newStack();
+  let left = 0;
+  const through = intercept(({ path }) =>
+    path.startsWith('/services?') && left-- > 0 ? refusal(500, message) : undefined,
+  );
+  const wait = async () => ((left = times), 'well' as const);
+  expect((await stack.deploy(pair(1), { client: through, dialogs: { wait } })).outcome).toBe(outcome);
+});
+
+describe('a migration', () => {
+  const file = (tag: number) => ({
+    services: {
+      web: { image: `acme/web:${tag}`, depends_on: ['migrate', 'db'] },
+      admin: { image: `acme/admin:${tag}`, depends_on: ['migrate'] },
+      migrate: {
+        image: `acme/migrate:${tag}`,
+        command: 'true',
+        depends_on: ['db'],
+        deploy: { mode: 'replicated-job' },
+      },
+      db: { image: `acme/db:${tag}` },
+    },
+  });
+
+  it.each([
+    ['well', ['db', 'wait db', 'migrate', 'wait migrate', 'web', 'admin', 'wait all'], '2 succeeded'],
+    ['failed', ['db', 'wait db', 'migrate', 'wait migrate'], '2 unfinished'],
+  ] as const)('runs between its database and its service (%s)', async (result, order, recorded) => {
+    const stack = newStack();
+    await stack.deploy(file(1));
+    const events: string[] = [];
+    const short = (name: string) => name.replace(`${stack.name}_`, '');
+
+    const ended = await stack.deploy(file(2), {
+      dialogs: {
+        onStep: ({ name }) => events.push(short(name)),
+        async wait({ only }) {
+          events.push(`wait ${only?.map(short) ?? 'all'}`);
+          return events.at(-1) === 'wait migrate' ? result : 'well';
+        },
+      },
+    });
+    expect([ended.outcome, events, (await stack.results()).at(-1)]).toEqual([result, order, recorded]);
+  });
+
+  it('that another client overwrites is no failure of ours', async () => {
+    const stack = newStack();
+    await stack.deploy(file(1));
+    const wait = () => stack.hotfix('db', 'FIX=1').then(() => 'failed' as const);
+    expect((await stack.deploy(file(2), { dialogs: { wait } })).outcome).toBe('replaced');
+  });
+
+  it('isn’t run again by a rollback, and isn’t brought back', async () => {
+    const stack = newStack();
+    await stack.deploy(file(1));
+    await stack.deploy(file(2));
+    await stack.rollBack('previous');
+    expect(await stack.describe()).toBe('admin:1, db:1, migrate:2, web:1');
+
+    await stack.deploy({ services: { db: file(3).services.db } });
+    await stack.rollBack(1);
+    expect(await stack.describe()).toBe('admin:1, db:1, web:1');
+  });
+});
+
+it('a port moves to another service, whatever their order in the file', async () => {
+  const stack = newStack();
+  const file = (a: number, b: number) => ({
+    services: { a: { image: 'acme/a:1', ports: [`${a}:80`] }, b: { image: 'acme/b:1', ports: [`${b}:80`] } },
+  });
+  await stack.deploy(file(8001, 8002));
+  expect((await stack.deploy(file(8002, 8003))).outcome).toBe('well');
+  expect((await stack.rollBack('previous')).outcome).toBe('well');
+  expect((await stack.deploy(file(8002, 8001))).outcome).toBe('stopped');
+});
+
+describe('edited contents', () => {
+  const file = (tag = 1) => ({
+    ...tagged({ a: tag }, { secrets: ['key'], configs: ['page'] }),
+    secrets: { key: { file: 'key' } },
+    configs: { page: { file: 'page' } },
+  });
+  const mounted = async (stack: string) => {
+    const { Secrets = [], Configs = [] } =
+      (await client.services.inspect(`${stack}_a`)).Spec.TaskTemplate.ContainerSpec ?? {};
+    const all = [
+      ...Secrets.map((one) => [one.SecretName, one.File?.Name]),
+      ...Configs.map((one) => [one.ConfigName, one.File?.Name]),
+    ];
+    return all.join(' ').replaceAll(`${stack}_`, '');
+  };
+
+  it('get the next version at the same path, and earlier contents get their version back', async () => {
+    const stack = newStack();
+    const deploy = (key: string, page: string) => stack.deploy(file(), { files: { key, page } });
+    await deploy('one', 'red');
+    await deploy('two', 'red');
+    expect(await mounted(stack.name)).toBe('key_v2,key page,page');
+    expect((await deploy('two', 'red')).outcome).toBe('unchanged');
+    await deploy('one', 'blue');
+    expect(await mounted(stack.name)).toBe('key,key page_v2,page');
+    await stack.rollBack('previous');
+    expect(await mounted(stack.name)).toBe('key_v2,key page,page');
+  });
+
+  it('of a secret that Docker has created are compared by the engine', async () => {
+    const stack = newStack();
+    await stack.deployWithDocker(file(), { files: { key: 'one', page: 'red' } });
+    const files = { key: 'two', page: 'red' };
+    await expect(stack.deploy(file(2), { files })).rejects.toMatchObject({ changedSecret: `${stack.name}_key` });
+    expect([await stack.describe(), await stack.results()]).toEqual(['a:1', ['1 found']]);
+
+    await stack.deploy(file(2), { files, refusedSecrets: new Set([`${stack.name}_key`]) });
+    expect(await mounted(stack.name)).toBe('key_v2,key page,page');
+  });
+
+  it('go when no kept release needs them, and only if we have created them', async () => {
+    const stack = newStack();
+    const withPage = (tag: number) => ({
+      ...tagged({ a: tag }, { configs: ['page'] }),
+      configs: { page: { file: 'page' } },
+    });
+    await stack.deployWithDocker(withPage(0), { files: { page: 'first' } });
+    await stack.deploy(withPage(0), { files: { page: 'second' } });
+    const names = async () => (await namesOf('configs', stack.name)).join(' ').replaceAll(`${stack.name}_`, '');
+
+    for (let tag = 1; tag <= 9; tag++) await stack.deploy(withPage(tag), { files: { page: 'third' } });
+    expect(await names()).toBe('page page_v2 page_v3');
+    await stack.deploy(withPage(10), { files: { page: 'third' } });
+    expect(await names()).toBe('page page_v3');
+  });
+
+  it('a secret that the files have dropped stays, as it may be the only copy', async () => {
+    const stack = newStack();
+    await stack.deploy(file(), { files: { key: 'one', page: 'red' } });
+    for (let tag = 2; tag <= 12; tag++) await stack.deploy(pair(tag));
+    expect(await namesOf('secrets', stack.name)).toEqual([`${stack.name}_key`]);
+  });
+});
+
+describe('a rollback', () => {
+  it('to the previous release goes one deployment further back each time, and skips failures and repeats', async () => {
+    const stack = newStack();
+    for (const [tag, outcome] of [
+      [1, 'well'],
+      [2, 'sent'],
+      [3, 'failed'],
+      [4, 'well'],
+      [4, 'well'],
+    ] as const) {
+      await stack.deploy(pair(tag), { outcome: outcome === 'sent' ? 'abandoned' : outcome });
+      if (tag === 4) await stack.hotfix('a', 'FIX=1');
+    }
+
+    for (const state of ['a:4, b:4', 'a:4 FIX=1, b:4', 'a:4, b:4', 'a:2, b:2']) {
+      await stack.rollBack('previous');
+      expect(await stack.describe()).toBe(state);
+    }
+    // Rollbacks count among the ten records, so the first release has gone.
+    await expect(stack.rollBack('previous')).rejects.toThrow('no sound release');
+  });
+
+  it('after a new deployment goes back to what that has replaced, and then past the rollback', async () => {
+    const stack = newStack();
+    for (const tag of [1, 2, 3]) await stack.deploy(pair(tag));
+    await stack.rollBack('previous');
+    await stack.deploy(pair(4));
+
+    for (const state of ['a:2, b:2', 'a:1, b:1']) {
+      await stack.rollBack('previous');
+      expect(await stack.describe()).toBe(state);
+    }
+  });
+
+  it('without a target takes back only a failed or unfinished release, and only once', async () => {
+    const stack = newStack();
+    await expect(stack.rollBack('before-failure')).rejects.toThrow('has no stack');
+    await stack.deploy(pair(1));
+    await stack.deploy(pair(2));
+    await expect(stack.rollBack('before-failure')).rejects.toThrow('release 2 of s');
+
+    for (const way of [{ outcome: 'failed' as const }, { client: dropAt(2, false) }]) {
+      await stack.deploy(pair(3), way);
+      await stack.rollBack('before-failure', { outcome: 'failed' });
+      await stack.rollBack('before-failure');
+      expect(await stack.describe()).toBe('a:2, b:2');
+      await expect(stack.rollBack('before-failure')).rejects.toThrow("hasn't failed");
+    }
+
+    await stack.deploy(pair(4), { outcome: 'failed' });
+    await stack.hotfix('a', 'FIX=1');
+    await expect(stack.rollBack('before-failure')).rejects.toThrow('made by another tool');
+  });
+
+  it('of a second try passes the first one, whose result nobody has seen', async () => {
+    const stack = newStack();
+    await stack.deploy(pair(1));
+    await stack.deploy(pair(2), { outcome: 'abandoned' });
+    await stack.deploy(pair(2), { outcome: 'failed' });
+    await stack.rollBack('before-failure');
+    expect(await stack.describe()).toBe('a:1, b:1');
+  });
+
+  it('removes a first release only if that has failed', async () => {
+    const good = newStack();
+    await good.deploy(pair(1));
+    await expect(good.rollBack('previous')).rejects.toThrow('no sound release');
+
+    const bad = newStack();
+    await bad.deploy(pair(1), { client: dropAt(3, false) });
+    expect((await bad.rollBack('previous')).outcome).toBe('unchanged');
+    expect([await bad.describe(), (await networks()).includes(`${bad.name}_default`)]).toEqual(['', false]);
+  });
+
+  it('to a number needs a release that is kept, and was sent as a whole', async () => {
+    const stack = newStack();
+    await stack.deploy(pair(1), { outcome: 'failed' });
+    await stack.deploy(pair(2), { client: dropAt(2, false, false) });
+    await stack.deploy(pair(3), { client: dropAt(2, false) });
+    await stack.deploy(pair(4));
+
+    await expect(stack.rollBack(9)).rejects.toThrow('The swarm keeps these: 1, 2, 3, 4');
+    for (const number of [2, 3]) await expect(stack.rollBack(number)).rejects.toThrow('never sent as a whole');
+    await stack.rollBack(1);
+    expect(await stack.describe()).toBe('a:1, b:1');
+  });
+
+  it.each([
+    ['failed', false],
+    ['well', true],
+  ] as const)('removes the new network only of a release that has failed (%s)', async (outcome, stays) => {
+    const stack = newStack();
+    await stack.deploy(pair(1));
+    await stack.deploy({ ...tagged({ a: 2, b: 2 }, { networks: ['back'] }), networks: { back: {} } }, { outcome });
+    await stack.rollBack('previous');
+
+    expect((await networks()).includes(`${stack.name}_back`)).toBe(stays);
+    expect(await networks()).toContain(`${stack.name}_default`);
+    if (!stays) await expect(stack.rollBack(2)).rejects.toThrow(`needs the network ${stack.name}_back, which is gone`);
+  });
+
+  it('names a new network that another stack has joined meanwhile', async () => {
+    const stack = newStack();
+    await stack.deploy(pair(1));
+    await stack.deploy(
+      { ...tagged({ a: 2, b: 2 }, { networks: ['back'] }), networks: { back: {} } },
+      { outcome: 'failed' },
+    );
+    const TaskTemplate = { ContainerSpec: { Image: 'nginx' }, Networks: [{ Target: `${stack.name}_back` }] };
+    await client.services.create({ Name: `guest-${stack.name}`, TaskTemplate });
+    expect((await stack.rollBack('previous')).staying).toMatchObject([{ name: `${stack.name}_back` }]);
+  });
+
+  it('finds a secret that was created anew, and sends nothing without it', async () => {
+    const stack = newStack();
+    await stack.deploy(
+      { ...tagged({ a: 1 }, { secrets: ['key'] }), secrets: { key: { file: 'key', name: 'rotated' } } },
+      { files: { key: 'one' } },
+    );
+    await stack.deploy(tagged({ a: 2 }));
+    await client.secrets.remove('rotated');
+    await expect(stack.rollBack('previous')).rejects.toThrow('needs the secret rotated, which is gone');
+
+    const { ID } = await client.secrets.create({ Name: 'rotated', Data: btoa('content') });
+    await stack.rollBack('previous');
+    expect(JSON.stringify((await client.services.inspect(`${stack.name}_a`)).Spec)).toContain(ID);
+  });
+
+  const paced = (tag: number, labels = {}) =>
+    tagged(
+      { a: tag },
+      { deploy: { replicas: 0, labels, update_config: { parallelism: 1 }, rollback_config: { parallelism: 5 } } },
+    );
+
+  it('replaces tasks at the pace of rollback_config, and ends with the release’s own spec', async () => {
+    const stack = newStack();
+    const pace = async () => (await client.services.inspect(`${stack.name}_a`)).Spec.UpdateConfig?.Parallelism;
+    const seen: unknown[] = [];
+    const wait = async () => (seen.push(await pace()), 'well' as const);
+
+    await stack.deploy(paced(1));
+    for (const next of [paced(2), paced(1, { team: 'red' })]) {
+      await stack.deploy(next);
+      await stack.rollBack('previous', { dialogs: { wait } });
+      seen.push(await pace());
+    }
+    expect(seen).toEqual([5, 1, 1, 1]);
+    expect((await stack.results()).at(-1)).toBe('5 succeeded');
+  });
+
+  it('that dies at that pace is unfinished, and the next one finishes it', async () => {
+    const stack = newStack();
+    for (const tag of [1, 2, 3]) await stack.deploy(paced(tag));
+    let isDead = false;
+    const through = intercept(() => (isDead ? Promise.reject(new Error('killed')) : undefined));
+    await stack.rollBack('previous', { client: through, dialogs: { wait: async () => ((isDead = true), 'well') } });
+    expect((await stack.results()).at(-1)).toBe('4 unfinished');
+
+    await stack.rollBack('previous');
+    const { UpdateConfig } = (await client.services.inspect(`${stack.name}_a`)).Spec;
+    expect([await stack.describe(), UpdateConfig?.Parallelism]).toEqual(['a:2', 1]);
+  });
+
+  it('replaces no task for a restart that came later', async () => {
+    const stack = newStack();
+    const file = (team: string) => ({ services: { a: { image: 'acme/a:1', deploy: { labels: { team } } } } });
+    await stack.deploy(file('red'));
+    await stack.deploy(file('blue'));
+    const { ID, Version, Spec } = await client.services.inspect(`${stack.name}_a`);
+    await client.services.update(ID, Version.Index, {
+      ...Spec,
+      TaskTemplate: { ...Spec.TaskTemplate, ForceUpdate: 1 },
+    });
+    await trial.pass(60_000);
+
+    const tasks = async () => (await client.tasks.list({ service: [ID] })).length;
+    const before = await tasks();
+    await stack.rollBack('previous');
+    expect([await tasks(), await stack.results()]).toEqual([before, ['1 succeeded', '2 succeeded', '3 succeeded']]);
+  });
+});

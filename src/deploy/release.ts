@@ -1,0 +1,115 @@
+// Turns a stack's files into a release: the specs that the plan judges, that the record keeps, and that the swarm gets.
+import type { ServiceSpec } from '../api';
+import type { EngineClient } from '../client/engine-client';
+import type { RegistryAnswers } from '../stack/change/registry';
+import { withRegistryAnswer } from '../stack/change/registry';
+import { imageOf, queriesRegistry } from '../stack/change/specs';
+import { listDefaultedVariables } from '../stack/change/unset-uses';
+import { imageLabel } from '../stack/convert/namespace';
+import { wantedSpec } from '../stack/convert/wanted-spec';
+import type { ResolveImage } from '../stack/deploy/deploy';
+import { withImageOf, withTag } from '../stack/deploy/image';
+import { beforeDeploy } from '../stack/deploy/read';
+import type { Prerequisites } from '../stack/releases/order';
+import { findPrerequisites, inWritingOrder, withServiceOrder } from '../stack/releases/order';
+import type { RecordContents } from '../stack/releases/record';
+import type { StackState } from '../stack/releases/state';
+import { specsByName } from '../stack/releases/state';
+import type { Version } from '../stack/releases/versions';
+import { chooseVersions, withVersions } from '../stack/releases/versions';
+import { prepareDeployment } from '../trials/run/prepared/deployment';
+import type { PreparedChange } from '../trials/run/prepared/prepare';
+import type { History } from './history';
+import type { DeployableStack } from './load/load';
+
+/** Returns the user's login for an image's registry, encoded for the engine. */
+export type LoginOf = (image: string) => string | undefined;
+
+/** A whole state of a stack, with the way to reach it from the running one. */
+export interface Release {
+  readonly history: History;
+  /** The specs of all services afterwards, also of those that stay as they are. */
+  readonly state: StackState;
+  readonly prerequisites: Prerequisites;
+  readonly versions: readonly Version[];
+  readonly details: Pick<RecordContents, 'commit' | 'restores' | 'defaulted' | 'sendsLogins'>;
+  /** Gives the specs their objects' IDs. Throws Docker's error if an external object is missing. */
+  prepare(client: EngineClient): Promise<PreparedChange<readonly { readonly id: string; readonly name: string }[]>>;
+  /** Prepares the writes that follow the wait. They replace no task. */
+  readonly complete?: ((client: EngineClient) => Promise<PreparedChange>) | undefined;
+}
+
+export interface FileRelease extends Release, DeployableStack {
+  readonly stack: string;
+  readonly prune: boolean;
+  /** The specs of the files' services. It is empty if Docker refuses the files. */
+  readonly specs: StackState;
+  /** Docker's error for files that it refuses. */
+  readonly refusal: string | undefined;
+}
+
+export interface ReleaseSettings {
+  readonly prune: boolean;
+  readonly resolveImage: ResolveImage;
+  readonly registry: RegistryAnswers;
+  /** Set only if the user has asked to send the logins. */
+  readonly loginOf: LoginOf | undefined;
+  readonly commit: RecordContents['commit'];
+  readonly refusedSecrets?: ReadonlySet<string>;
+}
+
+export async function makeRelease(
+  files: DeployableStack,
+  history: History,
+  settings: ReleaseSettings,
+): Promise<FileRelease> {
+  const { stack, cluster, running } = history;
+  const { prune, loginOf, commit, refusedSecrets } = settings;
+  const versions = await chooseVersions({ ...files, stack, cluster, refusedSecrets });
+  const loaded = withVersions(files.loaded, versions);
+
+  const { converted, refusal } = convertServices({ ...files, loaded }, stack);
+  const before = specsByName(history.state);
+  const wanted = converted.map((spec) => chooseImage(spec, before.get(spec.Name), settings));
+  const prerequisites = findPrerequisites(loaded.config, stack, wanted);
+  const specs = inWritingOrder(wanted, history.state, prerequisites);
+
+  const inFiles = specsByName(specs);
+  const obsolete = history.state.filter(({ Name }) => !inFiles.has(Name));
+  const config = withServiceOrder(loaded.config, stack, specs);
+  const inputs = { config, stack, prune, running, specs: inFiles, read: files.read, registryAuth: loginOf };
+
+  return {
+    ...files,
+    loaded,
+    stack,
+    prune,
+    specs,
+    refusal,
+    history,
+    state: prune ? specs : [...specs, ...obsolete],
+    prerequisites,
+    versions,
+    details: { commit, defaulted: listDefaultedVariables(loaded, files.env), sendsLogins: loginOf !== undefined },
+    prepare: (client) => (refusal ? Promise.reject(new Error(refusal)) : prepareDeployment(client, inputs)),
+  };
+}
+
+function convertServices({ loaded }: DeployableStack, stack: string) {
+  const { refusal } = beforeDeploy(loaded);
+  if (refusal !== undefined) return { converted: [], refusal };
+
+  try {
+    return { converted: Object.keys(loaded.config.services).map((key) => wantedSpec(key, loaded.config, stack)) };
+  } catch (error) {
+    return { converted: [], refusal: (error as Error).message };
+  }
+}
+
+/** Unless the registry is asked, an unchanged image keeps its digest, as with Docker. */
+function chooseImage(spec: ServiceSpec, stored: ServiceSpec | undefined, settings: ReleaseSettings): ServiceSpec {
+  const written = imageOf(spec.TaskTemplate);
+  if (queriesRegistry(settings, written, stored)) return withRegistryAnswer(spec, settings.registry, stored);
+
+  return stored?.Labels?.[imageLabel] === written ? withImageOf(stored.TaskTemplate, spec) : withTag(spec);
+}

@@ -1,0 +1,105 @@
+// `swarmscope history`: lists the releases of a stack, with what each has changed. It only reads.
+import { messageOf } from '../../api/errors';
+import { readSavedStates } from '../../client/node/deployment-files';
+import type { History } from '../../deploy/history';
+import { readHistory } from '../../deploy/history';
+import { findOpenRecord } from '../../deploy/recording';
+import { english } from '../../formats/message';
+import { escapeCiCommands, formatJson, oneLine } from '../../formats/one-line';
+import { describeFields } from '../../stack/change/field-text';
+import type { ServiceChange } from '../../stack/compare/compare-stack';
+import type { ReleaseRecord } from '../../stack/releases/record';
+import { runsRelease } from '../../stack/releases/state';
+import { compareStates, describeCommit, describeTime } from '../../stack/releases/words';
+import { withoutPrivateValues } from '../../stack/snapshot/private-values';
+import { readCluster } from '../../stack/snapshot/read-swarm';
+import { printHelp } from '../options/help';
+import { readCommandLine } from '../options/read';
+import { isPassedOn } from '../passed-on';
+import { withSwarm } from '../real-swarm';
+import { isUsageError, printError } from '../usage';
+import { readStatedStack, refuseEmptyArguments } from './request';
+
+export async function history(args: readonly string[]): Promise<number> {
+  const { values } = readCommandLine('history', args);
+  if (values.help) return printHelp('history');
+
+  try {
+    refuseEmptyArguments(values, []);
+    const stated = values.stack === undefined ? await readStatedStack(values, []) : undefined;
+    const stack = stated?.stack ?? values.stack ?? '';
+    const place = values.host === undefined ? { context: stated?.settings.context, ...values } : values;
+    const read = await withSwarm(place, async (client) => {
+      const [cluster, info] = await Promise.all([readCluster(client), client.system.info()]);
+      return readHistory(cluster, stack, await readSavedStates(info, stack));
+    });
+    if (read.records.length === 0) throw new Error(`the swarm has no stack ${stack}`);
+
+    const all = listReleases(read, values['show-values'] === true);
+    const specs = read.records.flatMap(({ services }) => services);
+    const releases = isPassedOn(values) ? withoutPrivateValues(all, { swarm: read.cluster, specs }) : all;
+    process.stdout.write(
+      values.format === 'json' ? formatJson({ stack, releases: releases.map(toJson) }) : toText(releases),
+    );
+    return 0;
+  } catch (error) {
+    if (isUsageError(error)) throw error;
+    printError(messageOf(error));
+    return 2;
+  }
+}
+
+type Listed = ReturnType<typeof listReleases>[number];
+
+/** The newest comes first. The changes of a release are unknown if the one before it is gone. */
+function listReleases({ stack, cluster, records, state }: History, showValues: boolean) {
+  const open = findOpenRecord(cluster, stack, Date);
+  const resultOf = (record: ReleaseRecord) => {
+    if (open && record === records.at(-1)) return 'sending';
+    return record.result === 'sending' ? 'unfinished' : record.result;
+  };
+
+  const listed = records.map((record, at) => {
+    const { number, time, sender, commit, restores, services } = record;
+    const before = records[at - 1]?.number === number - 1 ? records[at - 1] : undefined;
+    return {
+      number,
+      time,
+      sender,
+      commit: commit && { hash: commit.hash, hasEdits: commit.hasEdits },
+      restores,
+      result: resultOf(record),
+      isRunning: at === records.length - 1 && runsRelease(state, record),
+      changes: before || number === 1 ? compareStates(before?.services ?? [], services, showValues) : undefined,
+      words: [describeTime(record), sender, describeCommit(record)],
+    };
+  });
+  return listed.reverse();
+}
+
+const toJson = ({ words: _, ...release }: Listed) => release;
+
+const resultWords: Partial<Record<Listed['result'], string>> = {
+  found: 'made by another tool',
+  sent: 'sent, result unseen',
+};
+
+function toText(releases: readonly Listed[]): string {
+  const lines = releases.flatMap(({ number, words, result, restores, isRunning, changes }) => {
+    const marks = [
+      resultWords[result] ?? result,
+      restores !== undefined && `rollback to ${restores}`,
+      isRunning && 'running',
+    ];
+    const head = [`Release ${number}`, ...words, marks.filter(Boolean).join(', ')].filter(Boolean).join('  ');
+    const details = changes?.flatMap(describeChange) ?? ['The release before it is no longer kept.'];
+    return [head, ...(details.length > 0 ? details : ['No service changes.']).map((line) => `  ${line}`)];
+  });
+  return escapeCiCommands(lines.map((line) => `${oneLine(line)}\n`).join(''));
+}
+
+function describeChange({ service, change, fields }: ServiceChange): string[] {
+  if (change === 'remove') return [`- ${service}`];
+  if (change === 'create') return [`+ ${service}  ${fields[0]?.new}`];
+  return describeFields(fields).map((text) => `~ ${service}  ${english(text)}`);
+}

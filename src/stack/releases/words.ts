@@ -1,0 +1,49 @@
+// Words a release, and what it has changed.
+import type { ServiceSpec } from '../../api';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { imageOf, withoutDigest } from '../change/specs';
+import type { ServiceChange } from '../compare/compare-stack';
+import { changedFields } from '../compare/compare-stack';
+import { emptyConfig } from '../compose/load';
+import { withTask } from '../deploy/image';
+import type { ReleaseRecord } from './record';
+import type { StackState } from './state';
+import { listChangedServices, specsByName } from './state';
+
+export const describeTime = ({ time }: ReleaseRecord): string => `${time.slice(0, 19).replace('T', ' ')} UTC`;
+
+/** Git marks a work tree with uncommitted edits in the same way. */
+export const describeCommit = ({ commit }: ReleaseRecord): string =>
+  commit ? commit.hash.slice(0, 7) + (commit.hasEdits ? '-dirty' : '') : '';
+
+/** Returns words such as "release 4 (ci@runner, 2027-01-05 10:00:00 UTC, 1a2b3c4)". */
+export function describeRecord(record: ReleaseRecord): Message {
+  const { number, sender, result } = record;
+  const details = [sender, describeTime(record), describeCommit(record)].filter(Boolean).join(', ');
+  return result === 'found'
+    ? say('release {0} (made by another tool, {1})', number, details)
+    : say('release {0} ({1})', number, details);
+}
+
+export const withoutPin = (spec: ServiceSpec): ServiceSpec =>
+  withTask(spec, {
+    ContainerSpec: { ...spec.TaskTemplate.ContainerSpec, Image: withoutDigest(imageOf(spec.TaskTemplate)) },
+  });
+
+/** Lists the services that differ between two states, by their full names. A digest shows only if the tag stays. */
+export function compareStates(before: StackState, after: StackState, showValues = false): ServiceChange[] {
+  const old = specsByName(before);
+  const now = specsByName(after);
+  const tagOf = ({ TaskTemplate }: ServiceSpec) => withoutDigest(imageOf(TaskTemplate));
+
+  return listChangedServices(before, after).map((service): ServiceChange => {
+    const from = old.get(service);
+    const to = now.get(service);
+    if (!to) return { service, change: 'remove', fields: [] };
+    if (!from) return { service, change: 'create', fields: [{ path: ['image'], new: tagOf(to) }] };
+
+    const [one, other] = tagOf(from) === tagOf(to) ? [from, to] : [withoutPin(from), withoutPin(to)];
+    return { service, change: 'update', fields: changedFields(one, other, emptyConfig, '', new Map(), showValues) };
+  });
+}

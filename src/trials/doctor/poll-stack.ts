@@ -1,0 +1,23 @@
+import type { EngineClient } from '../../client/engine-client';
+import { compareNatural } from '../../formats/natural';
+import { stackLabel } from '../../stack/convert/namespace';
+
+/** Reads a stack's services and tasks, with the nodes and the engine's time. */
+export async function pollStack(client: EngineClient, stack: string) {
+  const label = [`${stackLabel}=${stack}`];
+  // Tasks are read last, so that they are at least as new as the status of an update.
+  const [info, nodes, services] = await Promise.all([
+    client.system.info(),
+    client.nodes.list(),
+    client.services.list({ filters: { label } }),
+  ]);
+  const tasks = await client.tasks.list({ label });
+  const now = Date.parse(String(info.SystemTime)) || Date.now();
+  return {
+    now,
+    self: info.Swarm,
+    nodes,
+    tasks,
+    services: services.sort((a, b) => compareNatural(a.Spec.Name, b.Spec.Name)),
+  };
+}
