@@ -155,6 +155,7 @@ function reportFolder(opened: OpenedProject, call: Call): Outcome {
         files: changed,
         assumptions: undefined,
         unchecked: undefined,
+        untracked: undefined,
       },
     },
     ...drawn(reportWith, plans, call),

@@ -68,6 +68,20 @@ describe('harm stops by default', () => {
     expect([status, out]).toEqual([2, expect.stringContaining('site.txt wasn’t checked: Git LFS lacks')]);
   });
 
+  it('a comparison says that nothing changes only if Git tracks all inputs', async () => {
+    const before = {
+      '.gitignore': 'own.env',
+      'stack.yml': 'services: {web: {image: nginx, env_file: own.env, deploy: {}}}',
+    };
+    const { plan: compare, write, git } = makeChange(before, { 'own.env': 'MODE=fast' });
+    expect((await compare('stack.yml')).out).toMatch(/^[^\n]*but Git can’t show edits of\s+own.env/);
+
+    write({ '.gitignore': '' });
+    git('add', '--all');
+    git('commit', '--message', 'Track it');
+    expect((await compare('stack.yml')).out).toContain('nothing changes');
+  });
+
   it('a plain plan doubts an edit whose earlier version can’t be tried', async () => {
     const template = `{% if big %}\n${database('rows')}{% endif %}\n`;
     const { run } = makeChange({ 'shop/stack.yml': template }, { 'shop/stack.yml': database('tables') });

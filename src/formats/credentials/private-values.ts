@@ -24,7 +24,7 @@ const dockerWords = new Set(
 );
 const wordPart = /[\p{L}\p{N}]+/gu;
 const maxParts = 20;
-const cutEnd = /^[_.-]*…/;
+const cutEnd = /^[_.-]*\u2026/;
 /** In characters. A shorter value would match by chance. */
 const minValueLength = 4;
 /** Outside a message, such a text is one of our codes or states. */

@@ -13,7 +13,7 @@ const Env = [
   'PIN=482913',
   'MOTD=the service is closed today',
 ];
-const swarm = { services: [{ Spec: { Name: 'web', TaskTemplate: { ContainerSpec: { Env } } } } as Service] };
+const swarm = { services: [{ Spec: { Name: 'web', TaskTemplate: { ContainerSpec: { Env } } } } as unknown as Service] };
 
 it('our own sentences, commands and states stay whole, even if a variable has their words', () => {
   const result = {
@@ -44,6 +44,6 @@ it('a value that Docker refuses is hidden if it comes from a variable, and shown
     return withoutPrivateValues(loaded.refusal, { stacks: [{ loaded, env }] });
   }
 
-  expect(refusalFor('${COUNT}')).toContain('"(hidden)"');
-  expect(refusalFor('${OTHER:-quince}')).toContain('"quince"');
+  expect(refusalFor('$COUNT')).toContain('"(hidden)"');
+  expect(refusalFor('quince$NONE')).toContain('"quince"');
 });

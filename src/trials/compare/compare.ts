@@ -14,7 +14,7 @@ import { accountForChanges, isUnchecked } from './account';
 import { compareWithBaseSide, countEarlier } from './base-side';
 import type { Base, Comparison } from './comparison';
 import { findEarlierRound, readSides } from './sides';
-import { listStackAccounts } from './stack-accounts';
+import { findUntrackedInputs, listStackAccounts } from './stack-accounts';
 
 /** Works as `analyse` does. Both sides get the swarm, the images file and the silenced codes that the project has now. */
 export async function compareWithBase(
@@ -57,9 +57,14 @@ export async function compareWithBase(
 
   const unread = [...sides.unread, ...after.unread, ...(result?.unread ?? [])];
   const disks = [now.files.disk, past.files.disk] as const;
+  const accounts = await listStackAccounts(
+    { sides, tried, unread, judged: stacks, gate: request.gate },
+    base.history,
+    disks,
+  );
   const changed = await accountForChanges({
     changes: base.history.changes,
-    stacks: await listStackAccounts({ sides, tried, unread, judged: stacks, gate: request.gate }, base.history, disks),
+    stacks: accounts,
     others: opened.neighbours,
     folders: opened.folders.length > 0 ? [...opened.folders, ...sides.formerFolders] : [],
     disks,
@@ -81,6 +86,7 @@ export async function compareWithBase(
       removedServices: stacks.flatMap(({ plan }) => (plan ? listRemovedServices(plan) : [])),
       files,
       unchecked: judge(files.filter(isUnchecked).map(uncheckedProblem), { gate: request.gate }),
+      untracked: (await findUntrackedInputs(accounts, base.history, now.files.disk)).map((file) => shownPath(file)),
       assumptions,
     },
   };

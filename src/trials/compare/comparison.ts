@@ -30,6 +30,8 @@ export interface Difference {
   readonly files: readonly ChangedFile[];
   /** The problems of those files that weren't checked. */
   readonly unchecked: readonly Judgement[];
+  /** The stacks' inputs that Git doesn't track. Both sides have their present contents. */
+  readonly untracked?: readonly string[];
   /** What the change needs, and the base didn't. */
   readonly assumptions: readonly Assumption[];
 }

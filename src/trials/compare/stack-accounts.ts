@@ -112,3 +112,17 @@ export async function listStackAccounts(
   }
   return accounts;
 }
+
+/** Returns the inputs whose edits Git can't show, because it ignores them or they lie outside the repository. */
+export async function findUntrackedInputs(
+  accounts: readonly StackAccount[],
+  { changes, isCommitted }: History,
+  disk: ProjectDisk,
+): Promise<string[]> {
+  const untracked = new Set<string>();
+  for (const file of accounts.flatMap(({ inputs, isUnsure }) => (isUnsure ? [] : inputs.files))) {
+    const real = await disk.realPath(file).catch(() => undefined);
+    if (real !== undefined && !changes.has(real) && !isCommitted(real)) untracked.add(real);
+  }
+  return [...untracked];
+}

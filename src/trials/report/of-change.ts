@@ -127,9 +127,13 @@ function describeDependents({ service, isPruned, clients }: RemovedService): str
   return [`${service} is no longer in the files, but ${shortList(names)} still ${verb} on it. Don’t remove it yet.`];
 }
 
-function unchangedVerdict({ olderCount }: Difference): Verdict {
+function unchangedVerdict({ olderCount, untracked = [] }: Difference): Verdict {
   const older = olderCount > 0 ? `, and ${counted(olderCount, 'older problem remains', 'older problems remain')}` : '';
-  return { isClear: true, headline: `nothing changes${older}` };
+  if (untracked.length === 0) return { isClear: true, headline: `nothing changes${older}` };
+
+  return {
+    headline: `no tracked file changes a stack, but Git can’t show edits of ${shortList(untracked, 2)}${older}`,
+  };
 }
 
 const isInQuestion = (file: ChangedFile): boolean => isUnchecked(file) && file.isInQuestion === true;
