@@ -87,9 +87,10 @@ it.each([
 it.each([
   ...inFormats('connections --stack shop', 'text', 'json', 'mermaid'),
   ...inFormats('connections --stack shop FILE', 'text', 'json', 'mermaid'),
-])('%s shows no planted credential, but the hosts beside them', async (line) => {
+])('%s shows no planted credential, but the servers beside them', async (line) => {
   const output = await runWithPlanted(line);
 
-  expect(output).toContain('hooks.example.com');
+  // A snapshot hides the whole URL, so its host appears only if the stack file spells it out.
+  expect(output.includes('hooks.example.com')).toBe(line.includes('FILE'));
   expect(output).toContain('5432');
 });

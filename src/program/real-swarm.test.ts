@@ -136,11 +136,12 @@ describe('commands that connect to a running swarm', () => {
     out = '';
     expect(await diff(['--host', host, '--stack', 'shop', exported])).toBe(0);
     expect(out).toBe('');
-    // A snapshot gives the same result: its hidden values don't count as differences.
+    // A snapshot's hidden values are no differences, but they don't count as unchanged either.
     const saved = path.join(folder, 'prod.json');
     await snapshot(['--host', host, '-o', saved]);
-    expect(await diff(['--cluster', saved, '--stack', 'shop', exported])).toBe(0);
-    expect(await plan(['--cluster', saved, '--stack', 'shop', '--detailed-exitcode', exported])).toBe(0);
+    expect(await diff(['--cluster', saved, '--stack', 'shop', exported])).toBe(2);
+    expect(out).toBe('');
+    expect(await plan(['--cluster', saved, '--stack', 'shop', '--detailed-exitcode', exported])).toBe(2);
     await exportCommand(['--cluster', saved, 'shop']);
     expect(out).toContain(`      DB_PASSWORD: \${DB_PASSWORD:?}\n      MODE: \${MODE:?}\n`);
     expect(await plan(['--cluster', saved, '--detailed-exitcode', '--format', 'markdown', stack])).toBe(2);

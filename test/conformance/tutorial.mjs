@@ -19,7 +19,9 @@ let server;
 /** Runs a command until it ends, or a server until it is ready. */
 async function run(command) {
   const options = { cwd, env: { PATH: process.env.PATH, HOME: home }, stdio: ['ignore', 'pipe', 'inherit'] };
-  const child = spawn('sh', ['-c', prelude + command.replace(loopback, address)], options);
+  // The reader has a terminal, where the doctor quotes whole log lines.
+  const line = command.replace(loopback, address).replace(/^swarmscope doctor /, '$&--show-values ');
+  const child = spawn('sh', ['-c', prelude + line], options);
   const ended = once(child, 'close');
   let output = '';
   child.stdout.setEncoding('utf8').on('data', (text) => (output += text));

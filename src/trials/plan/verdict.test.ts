@@ -228,7 +228,7 @@ describe('the verdict of a plan', () => {
     expect(planText(await plan(stack('Zq7-new'), cluster, { showValues: true }))).toContain('Zq7-olda → Zq7-newa');
     const saved = await plan(stack('Zq7-old'), withoutCredentials(cluster));
     expect([hasChanges(saved), saved.doubts.at(-1)]).toEqual([
-      false,
+      true,
       expect.stringContaining('command, LICENCE (shop_web)'),
     ]);
   });
