@@ -27,9 +27,9 @@ export async function diff(args: readonly string[]): Promise<number> {
     const { name: stack, variables, project } = own;
     const files = own.files.map(shownPath);
     const env = withProjectVariables(variablesOf(values), variables);
-    const outside = new OutsideFiles(values['show-values']);
+    const outside = new OutsideFiles(values);
     const loaded = await readStack(files, { ...stackFiles.from(env), read: outside.read });
-    const read = { stacks: [{ loaded, stack }], project };
+    const read = { stacks: [{ loaded, stack, env }], project };
     const { refusal } = beforeDeploy(loaded);
     if (refusal !== undefined) {
       const cause = await variablesCausingRefusal(refusal, loaded, env);
@@ -47,7 +47,8 @@ export async function diff(args: readonly string[]): Promise<number> {
     if (values.format === 'json') process.stdout.write(formatJson({ stack: name, changes, notChecked }));
     else process.stdout.write(escapeCiCommands(diffText(changes, loaded).split('\n').map(oneLine).join('\n')));
     for (const text of notChecked) printError(oneLine(`not checked: ${text}`));
-    return changes.length === 0 ? 0 : 1;
+    if (changes.length > 0) return 1;
+    return notChecked.length > 0 ? 2 : 0;
   } catch (error) {
     if (isUsageError(error)) throw error;
     printError(escapeEachLine((error as Error).message));

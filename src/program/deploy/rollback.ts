@@ -4,6 +4,7 @@ import type { Gate } from '../../problems/gate';
 import { stops } from '../../problems/judgement';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { imageOf } from '../../stack/change/specs';
+import { withoutPrivateValues } from '../../stack/snapshot/private-values';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import type { History, SavedState } from '../../trials/deploy/history';
 import { describeTime } from '../../trials/deploy/history';
@@ -11,6 +12,7 @@ import { planRollback } from '../../trials/deploy/plan-rollback';
 import type { Rollback } from '../../trials/deploy/rollback';
 import { prepareRollback } from '../../trials/deploy/rollback';
 import { reportOfPlan } from '../../trials/report/of-plan';
+import { isPassedOn } from '../passed-on';
 import { Progress } from '../plans/progress';
 import { getConsent } from './consent';
 import { readLogins } from './plan';
@@ -71,7 +73,8 @@ async function planAndAsk(run: Run, request: RollbackRequest, rollback: Rollback
   const plan = await new Progress(1).during(() => planRollback(stack, rollback, gate, copy), 'Planning the rollback…');
   run.judgements.push(...plan.judgements);
 
-  const report = reportOfPlan(plan, { isVerbose: run.values.verbose });
+  const shown = isPassedOn(run.values) ? withoutPrivateValues(plan, { swarm: cluster, specs: state.running }) : plan;
+  const report = reportOfPlan(shown, { isVerbose: run.values.verbose });
   printReport(run, { ...report, title: `Plan for the rollback of stack ${stack}` });
   if (!plan.judgements.some(stops)) tell(...notes);
   return getConsent(run, { plans: [plan], services: [], gate, question, isAgreed });

@@ -2,7 +2,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../api/errors';
 import type { Observation } from '../../diagnosis';
-import { withoutLogLines } from '../../diagnosis/log-lines';
 import { dataLeftBehind } from '../../rules/data/data-left-behind';
 import type { WaitOutcome } from '../../trials/deploy/deploy';
 import { deployChange } from '../../trials/deploy/deploy';
@@ -102,10 +101,7 @@ async function awaitStack(
     const judged = judgeSwarm(await markIgnored(heard, run.ignored), gate, stack);
 
     run.judgements.push(...judged.judgements);
-    printReport(
-      run,
-      reportOfSwarm(values.format === 'text' || values['show-values'] ? judged : withoutLogLines(judged)),
-    );
+    printReport(run, reportOfSwarm(judged));
     return (['well', 'failed', 'unchecked'] as const)[judged.status];
   } catch (error) {
     printError(messageOf(error));

@@ -1,5 +1,6 @@
 // Tests a pasted error against a running swarm. It loads the simulation, so `explain` imports it only when asked.
 import '../../imitations/guests/install';
+import { withoutPrivateData } from '../../diagnosis/passed-on';
 import type { Message } from '../../formats/message';
 import { english } from '../../formats/message';
 import { oneLine } from '../../formats/one-line';
@@ -11,6 +12,8 @@ import { describeConfirmed, describeSuspects } from '../../trials/connections/sy
 import type { PastedResult } from '../../trials/doctor/pasted-error';
 import { testPastedError } from '../../trials/doctor/pasted-error';
 import { readForReport } from '../../trials/doctor/read-for-report';
+import type { OutputValues } from '../passed-on';
+import { isPassedOn } from '../passed-on';
 import type { SwarmLocation } from '../real-swarm';
 import { withSwarm } from '../real-swarm';
 import type { Explanation } from './explanations';
@@ -23,13 +26,18 @@ function describeResult({ client, confirmed, suspects, nextStep }: PastedResult)
 }
 
 /** `page` is what the text alone says. It stays the answer if the swarm shows nothing. */
-export async function explainOnSwarm(text: string, page: Explanation, place: SwarmLocation): Promise<Explanation> {
+export async function explainOnSwarm(
+  text: string,
+  page: Explanation,
+  place: SwarmLocation & OutputValues,
+): Promise<Explanation> {
   useShellLibrary();
   const results = await withSwarm(place, async (client) => {
     const swarm = await readForReport(client);
     if (!swarm.services || !swarm.tasks) throw new Error('the swarm can’t be read. Run "swarmscope doctor" to see why');
 
-    return testPastedError(text, { swarm, host: nodeTimers, readLogs: new LogReader(client).readAll });
+    const found = await testPastedError(text, { swarm, host: nodeTimers, readLogs: new LogReader(client).readAll });
+    return isPassedOn(place) ? withoutPrivateData(found, swarm) : found;
   });
 
   if (results.length === 0) {

@@ -31,10 +31,10 @@ export const images = {
   value: 'FILE',
   text: 'YAML file that describes how your images behave',
 } as const;
-export const showValues = { group: 'output', text: 'Show values that may be credentials' } as const;
+export const showValues = { group: 'output', text: 'Show credentials and other private values' } as const;
 export const showOutsideValues = {
   group: 'output',
-  text: 'Let the report quote files that the stack reads from outside its repository',
+  text: 'Show private values, and files that the stack reads from outside its repository',
 } as const;
 export const output = {
   group: 'output',

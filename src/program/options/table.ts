@@ -445,7 +445,7 @@ export const commands = {
       },
       'show-values': {
         group: 'output',
-        text: 'Let the report quote files from outside the repository, and whole log lines in JSON',
+        text: 'Show private values, whole log lines, and files from outside the repository',
       },
       format: shared.format('json', 'mermaid'),
       verbose: { group: 'output', text: 'Also show the steps of each request, the assumptions and the skipped files' },
@@ -471,7 +471,7 @@ export const commands = {
       ...shared.runningSwarm,
       cluster: { group: 'swarm', value: 'FILE', text: "Examine a file that 'swarmscope snapshot' has saved" },
       format: shared.format('json', 'markdown'),
-      'show-values': { group: 'output', text: 'Quote whole log lines in Markdown and JSON too' },
+      'show-values': { group: 'output', text: 'Show private values and whole log lines outside a terminal too' },
       ignore: shared.ignore,
       wait: { group: 'wait', text: 'Follow STACK after a deployment, until it is well or has failed' },
       ...shared.wait,
@@ -519,7 +519,7 @@ export const commands = {
     },
     notes: [
       'Lines with - show the running stack, lines with + the files. By default, the stack has the name in swarmscope.yml, or that of its file. The swarm is only read.',
-      "The exit status is 0 if nothing differs, 1 if something does, and 2 if the files or the swarm can't be read.",
+      "The exit status is 0 if nothing differs, 1 if something does, and 2 if the files or the swarm can't be read, or if only values that a snapshot hides may differ.",
     ],
   },
 
@@ -534,7 +534,7 @@ export const commands = {
     takes: 'name',
     options: { ...shared.runningOrSavedSwarm, output: shared.output, 'show-values': shared.showValues },
     notes: [
-      "Without STACK, the command exports the swarm's only stack, or all services if the swarm has no stacks. Deploying the file changes nothing. Settings that a stack file can't express are listed. The swarm is only read. Images keep their digests. Values that may be credentials become required variables, unless you give --show-values.",
+      "Without STACK, the command exports the swarm's only stack, or all services if the swarm has no stacks. Deploying the file changes nothing. Settings that a stack file can't express are listed. The swarm is only read. Images keep their digests. Values that a snapshot hides become required variables, unless you give --show-values. With -o FILE, their values go into FILE.env.",
     ],
   },
 

@@ -12,6 +12,7 @@ export const uncheckedChange: Cause = {
     what: 'A file has changed since the commit that you passed to `--base`, but Swarmscope couldn’t plan the change, so its effect is unknown. The file is a stack file, may be one, or is read by a stack.',
     details: [
       'If Swarmscope knows that you deploy the stack, the plan exits with 2. So it does for an unsure file whose problems would stop the change, for a stack outside a sparse checkout, and for one that the change both edits and excludes. Any other file only counts in the report’s first line.',
+      'Without `--base`, the plan exits with 2 if Git can’t show your uncommitted edits.',
       'An edit of a proxy’s settings isn’t checked unless Swarmscope can list the proxy’s routes.',
       'A change can’t be checked if Docker refuses the stack both before and after it, or refuses an example value. The same holds if the earlier version can’t be read, if Git doesn’t track the stack file, or if the file is a template with loops or conditions.',
       'A file in a mounted folder isn’t checked if it is hidden, or if the folder is too large to copy. That stops nothing.',

@@ -1,14 +1,14 @@
-// The doubts of a plan without `--base` that couldn't compare the uncommitted edits with `HEAD`.
+// The problems of a plan without `--base` that couldn't compare the uncommitted edits with `HEAD`.
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { Problem } from '../../problems/problem';
 import { uncheckedChange, uncheckedProblem } from './unchecked-change';
 
-/** `reason` says why Git can't show the edits. There may be none. */
-export const doubtEdits = (reason: Message): Problem => ({
-  kind: 'doubt',
+/** `reason` says why Git can't show the edits. There may be none, but they never count as unchanged. */
+export const describeUnseenEdits = (reason: Message): Problem => ({
+  kind: 'effect',
   code: uncheckedChange.code,
-  level: 'doubt',
+  level: 'harm',
   clause: 'uncommitted edits weren’t checked',
   message: say('Uncommitted edits weren’t compared with HEAD. {0}', [reason]),
 });

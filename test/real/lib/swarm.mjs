@@ -24,6 +24,10 @@ echo "serving on $(hostname)"
 while :; do sleep 3600 & wait $!; done
 `;
 
+/** The tests read the text reports with whole log lines, as a terminal shows them. */
+const asOnTerminal = (command, args) =>
+  ['doctor', 'connections'].includes(command) && !args.includes('--format') ? ['--show-values', ...args] : args;
+
 export class RealSwarm {
   /** Starts a swarm with the manager swarm-1 and the workers swarm-2 and swarm-3. */
   static async start() {
@@ -102,13 +106,16 @@ export class RealSwarm {
 
   /** Runs one of the built program's commands on this swarm, and returns `{ status, out, err }`. */
   swarmscope(command, ...args) {
-    return tryRun([...swarmscope, command, '--host', this.host, ...args], this.processOptions);
+    return tryRun([...swarmscope, command, '--host', this.host, ...asOnTerminal(command, args)], this.processOptions);
   }
 
   /** Runs such a command in the hub's network, the only one that has the nodes' addresses. */
   swarmscopeOutside(command, ...args) {
     const inHub = ['nsenter', `--target=${this.hub.pid}`, '--net'];
-    return tryRun([...inHub, ...swarmscope, command, '--host', this.host, ...args], this.processOptions);
+    return tryRun(
+      [...inHub, ...swarmscope, command, '--host', this.host, ...asOnTerminal(command, args)],
+      this.processOptions,
+    );
   }
 
   /** Writes a file into the folder in which the commands run, and returns its path. */
