@@ -5,6 +5,7 @@ import type { LoadProblem } from '../../stack/compose/load';
 import { textFix } from '../../stack/fixes/fix';
 import { joinMergedAliases, mergeListFixes } from '../../stack/fixes/merge-list';
 import type { Entry } from '../../stack/yaml/nodes';
+import { tooDeep, tooMuchRepeated } from '../../stack/yaml/size';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
@@ -23,6 +24,7 @@ export const yamlSyntax: Cause = {
     rule: 'All entries of a mapping start in the same column. Use spaces, not tabs, for the indentation. Each key appears only once in a mapping. To merge several anchors, write `<<: [*one, *other]`.',
     details: [
       'Up to version 27, the `docker` command accepts several `<<` keys in a mapping, and the last one wins. The quick fix keeps that result by reversing their order. A mapping’s own keys now always win, even if they stand above the `<<`.',
+      'Swarmscope also uses this code for valid YAML that is too large for it, or nested too deeply. The message then names the limit.',
     ],
     fix: 'Compare the indentation with the lines around it, and look for a missing quote or colon.',
   },
@@ -64,6 +66,9 @@ const mergeMessage = ({ message }: LoadProblem, merges: readonly Entry[]): Messa
   );
 
 function syntaxMessage({ message, range }: LoadProblem, text: string): Message {
+  const limit = [tooDeep, tooMuchRepeated].find((known) => known.text === message);
+  if (limit) return limit;
+
   const summary = firstLine(message);
   if (range && /^-\s/.test(text.slice(range.start)) && /did not find expected/.test(summary)) {
     return say(

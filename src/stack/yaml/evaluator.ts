@@ -1,6 +1,6 @@
 import type { Alias, Entry, Mapping, Node, Scalar } from './nodes';
 import { resolvePlain } from './scalars';
-import { maxValues, tooManyValues } from './size';
+import { maxDepth, maxRepeatedCharacters, maxValues, tooDeep, tooManyValues, tooMuchRepeated } from './size';
 import type { SyntaxProblem } from './syntax-problems';
 import type { YamlValue } from './values';
 import { newMap } from './values';
@@ -32,22 +32,33 @@ export class YamlEvaluator {
   readonly targets = new Map<Alias, Node | undefined>();
   readonly #anchors = new Map<string, Node>();
   #steps = 0;
+  #repeatedCharacters = 0;
+  /** The outermost alias that is being read. */
+  #alias: Alias | undefined;
+  /** True once the file has exceeded a limit. Nothing is read after that. */
+  isTooLarge = false;
 
   constructor(root: Node | null) {
     this.value = root === null ? undefined : this.#read(root);
   }
 
-  get isTooLarge(): boolean {
-    return this.#steps > maxValues;
+  /** Counts a node, and returns the message of the limit that it exceeds. */
+  #count(node: Node | null): string | undefined {
+    if (++this.#steps > maxValues) return this.targets.size > 0 ? excessiveAliasing : tooManyValues;
+    if ((node?.kind === 'list' || node?.kind === 'mapping') && this.#open.size === maxDepth) return tooDeep.text;
+
+    if (this.#alias && node?.kind === 'scalar') this.#repeatedCharacters += node.text.length;
+    return this.#repeatedCharacters > maxRepeatedCharacters ? tooMuchRepeated.text : undefined;
   }
 
   #read(node: Node | null): YamlValue {
-    if (++this.#steps > maxValues) {
-      const message = this.targets.size > 0 ? excessiveAliasing : tooManyValues;
-      if (this.#steps === maxValues + 1 && this.#silenced === 0) this.faults.push({ message, kind: 'syntax', node });
-      return null;
+    const excess = this.isTooLarge ? undefined : this.#count(node);
+    if (excess) {
+      this.#report(excess, this.#alias ?? node);
+      this.isTooLarge = true;
     }
-    if (node === null) return null;
+    if (node === null || this.isTooLarge) return null;
+
     const { anchor } = node;
     if (anchor && !this.#anchors.has(anchor)) this.#anchors.set(anchor, node);
     if (node.kind === 'scalar') return readScalar(node);
@@ -73,7 +84,12 @@ export class YamlEvaluator {
       this.#report(`yaml: anchor '${alias.name}' value contains itself`, alias);
       return null;
     }
-    return this.#read(target);
+
+    const outer = this.#alias;
+    this.#alias ??= alias;
+    const value = this.#read(target);
+    this.#alias = outer;
+    return value;
   }
 
   #mappings = 0;
@@ -146,7 +162,11 @@ export class YamlEvaluator {
    * Applies a `<<` merge. The mapping's own entries win over merged ones, and an earlier source wins over a later one.
    */
   #merge(map: Record<string, YamlValue>, from: Node | null): void {
+    const { length } = this.faults;
     const value = this.#read(from);
+    // An alias without an anchor has an error already.
+    if (this.faults.length > length) return;
+
     const sources = Array.isArray(value) ? (value as readonly YamlValue[]) : [value];
     for (const source of sources) {
       if (typeof source !== 'object' || source === null || Array.isArray(source)) {

@@ -1,3 +1,4 @@
+import { say } from '../../formats/message';
 import type { Lexeme } from './lexemes';
 import { isScalarLexeme, lexemesOf } from './lexemes';
 import type { SyntaxProblem } from './syntax-problems';
@@ -5,6 +6,16 @@ import type { SyntaxProblem } from './syntax-problems';
 /** The most keys and values that a file may have, also after its aliases are expanded. */
 export const maxValues = 400_000;
 export const tooManyValues = 'the file has more than 400,000 keys and values, which is the limit. Split it';
+
+/** The most characters that a file's aliases may repeat. Each user of an alias gets its whole text. */
+export const maxRepeatedCharacters = 10_000_000;
+export const tooMuchRepeated = say(
+  'The aliases in this file repeat more than 10 million characters, which is Swarmscope’s limit. Put the long text into a config.',
+);
+
+/** The most lists and mappings that may stand in each other. Every reader of a value needs stack space for each. */
+export const maxDepth = 200;
+export const tooDeep = say('This value is nested more than 200 levels deep, which is Swarmscope’s limit.');
 
 /** Blank lines and comments are no values, but the parsers need memory for them too. */
 const maxLines = 2_000_000;

@@ -17,6 +17,9 @@ export function syntaxProblem(errors: readonly YAMLError[], text: string): Synta
   const real = errors.filter((error) => error.code !== 'MULTIPLE_DOCS');
   const [first] = real;
   if (!first) return undefined;
+  if (first.code === 'RESOURCE_EXHAUSTION')
+    return { message: first.message, kind: 'syntax', start: first.pos[0], end: first.pos[1] };
+
   const multiline = real.find(({ code, pos }) => code === 'MULTILINE_IMPLICIT_KEY' && pos[0] <= first.pos[1]);
   const isClear = first.code === 'TAB_AS_INDENT' || isMisplacedDash(first);
   const { words, at } = libyamlMessage(isClear ? first : (multiline ?? first), text);

@@ -2,6 +2,7 @@ import type { Document, Pair, YAMLError, Node as YamlNode } from 'yaml';
 import { Composer, isAlias, isMap, isScalar, isSeq, Lexer, Parser, YAMLParseError } from 'yaml';
 import { isMark } from './lexemes';
 import type { Node } from './nodes';
+import { maxDepth, tooDeep } from './size';
 
 export interface Parsed {
   readonly root: Node | null;
@@ -65,6 +66,9 @@ function* parseWith(lexer: Lexer, text: string): Generator<void, Parsed> {
   const known = text.replace(/\r(?!\n)/g, '\n').replace(/(?!^)\ufeff/g, innerMark);
   for (const lexeme of lexer.lex(known)) {
     for (const token of parser.next(lexeme)) tokens.push(token);
+    // The composer would run out of stack space. Besides the open collections, the stack has the document and a value.
+    if (parser.stack.length > maxDepth + 2)
+      return { root: null, errors: [new YAMLParseError([offset, offset + 1], 'RESOURCE_EXHAUSTION', tooDeep.text)] };
     // The `yaml` package treats a line of white space as empty, but for libyaml a tab outside brackets starts a token.
     if (lexeme === '[' || lexeme === '{') depth++;
     else if (lexeme === ']' || lexeme === '}') depth--;
