@@ -1,4 +1,7 @@
+import { memoize } from 'es-toolkit/function';
+import type { ServerSettings } from '../../stack/checks/discovery/logins';
 import { acceptedPasswords, loginFor } from '../../stack/checks/discovery/logins';
+import type { ServiceText } from '../../stack/checks/discovery/texts';
 import { serviceTexts } from '../../stack/checks/discovery/texts';
 import { serviceFacts } from '../../stack/checks/effective-service';
 import { say } from '../../stack/checks/file-problem';
@@ -31,24 +34,34 @@ export const otherPassword: Cause = {
 
 /** Warns if a service logs in to a server of its stack with a password other than the one that the server sets. */
 function checkLogins(facts: FileFacts, report: Report): void {
-  for (const lookup of listLookups(facts, 'reached')) checkLogin(facts.view, report, lookup);
+  const { view } = facts;
+  // A service may have thousands of addresses, so the settings of each service are read only once.
+  const variablesOf = memoize((client: string) => serviceTexts(view, client, 'environment'));
+  const settingsOf = memoize((server: string) => readServer(view, server));
+
+  for (const lookup of listLookups(facts, 'reached')) {
+    const { client, target } = lookup;
+    const server = settingsOf(target.service);
+    if (target.service !== client && server.facts.family) checkLogin(view, report, lookup, variablesOf(client), server);
+  }
+}
+
+function readServer(view: StackView, name: string): ServerSettings {
+  const server = view.config.services[name] ?? {};
+  const { environment = {}, command = [], configs = [], volumes = [] } = server;
+  const mayHaveMoreAccounts = configs.length > 0 || volumes.some(({ type }) => type === 'bind');
+  return { facts: serviceFacts(server), variables: environment, command, mayHaveMoreAccounts };
 }
 
 function checkLogin(
   view: StackView,
   report: Report,
   { client: name, reference, target: { service: target } }: Lookup<'reached'>,
+  variables: readonly ServiceText[],
+  server: ServerSettings,
 ): void {
-  const server = view.config.services[target] ?? {};
-  const { environment = {}, command = [], configs = [], volumes = [] } = server;
-  const facts = serviceFacts(server);
-  if (target === name || !facts.family) return;
-
-  const login = loginFor(reference, () => serviceTexts(view, name, 'environment'));
-  const mayHaveMoreAccounts = configs.length > 0 || volumes.some(({ type }) => type === 'bind');
-  const accepted = login
-    ? acceptedPasswords({ facts, variables: environment, command, mayHaveMoreAccounts }, login)
-    : [];
+  const login = loginFor(reference, variables);
+  const accepted = login ? acceptedPasswords(server, login) : [];
   if (!login || accepted.length === 0 || accepted.includes(login.password)) return;
 
   const message = login.user

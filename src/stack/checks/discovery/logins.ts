@@ -2,6 +2,7 @@
 import { hiddenValue } from '../../../formats/credentials';
 import { percentDecoded } from '../../../formats/percent';
 import type { ImageFacts } from '../../../simulation/daemon/images/facts';
+import { memoizeByObject } from '../../../simulation/runtime/once';
 import { hasUnknownPart } from '../../compose/unknown';
 import type { Reference } from './references';
 import type { ServiceText } from './texts';
@@ -22,9 +23,18 @@ const passwordFields = {
   other: /\bpassword=([^,\s]+)/i,
 };
 const hostEnding = /(?:host(?:_?name)?|server|addr(?:ess)?|ur[il])$/i;
-const userEnding = /^(?:user(?:_?name)?|login)$/i;
-const passwordEnding = /^(?:password|passwd|pass|pwd)$/i;
-const passwordFileEnding = /^pass(?:word)?_+file$/i;
+const userEnding = /(?:user(?:_?name)?|login)$/i;
+const passwordEnding = /(?:password|passwd|pass|pwd)$/i;
+const passwordFileEnding = /pass(?:word)?_+file$/i;
+
+/** Finds the first variable with each of these endings by the rest of its name, in lower case. */
+const indexByStem = memoizeByObject((variables: readonly ServiceText[]) => {
+  const index = (ending: RegExp) => {
+    const fitting = variables.filter(({ key }) => ending.test(key));
+    return new Map(fitting.reverse().map((one) => [one.key.replace(ending, '').toLowerCase(), one]));
+  };
+  return { user: index(userEnding), password: index(passwordEnding), passwordFile: index(passwordFileEnding) };
+});
 
 function passwordFieldIn(text: string): string | undefined {
   if (text.includes(';')) return passwordFields.semicolons.exec(text)?.[1]?.trim();
@@ -35,23 +45,21 @@ function passwordFieldIn(text: string): string | undefined {
 }
 
 /** Finds the user and password for an address, in the same text or in variables with the same prefix. */
-export function loginFor({ in: text, start }: Reference, beside: () => readonly ServiceText[]): Login | undefined {
+export function loginFor({ in: text, start }: Reference, beside: readonly ServiceText[]): Login | undefined {
   const [, user, password] = userInUrl.exec(text.text.slice(0, start)) ?? [];
   if (password) return { user: percentDecoded(user ?? '') || undefined, password: percentDecoded(password), in: text };
   if (text.place !== 'environment') return undefined;
 
   const stem = text.key.replace(hostEnding, '').toLowerCase();
-  const siblings =
-    stem === text.key.toLowerCase() ? [] : beside().filter(({ key }) => key.toLowerCase().startsWith(stem));
-  const find = (ending: RegExp) => siblings.find(({ key }) => ending.test(key.slice(stem.length)));
-  const named = userField.exec(text.text)?.[1] || find(userEnding)?.text || undefined;
+  const siblings = stem === text.key.toLowerCase() ? undefined : indexByStem(beside);
+  const named = userField.exec(text.text)?.[1] || siblings?.user.get(stem)?.text || undefined;
 
   const inText = passwordFieldIn(text.text);
   if (inText) return { user: named, password: inText, in: text };
 
   // A bare PASSWORD may be the client's own, and a user in the URL has a login of its own.
-  const sibling = find(passwordEnding);
-  const isUnrelated = (stem === '' && !named) || text.text.includes('@') || find(passwordFileEnding);
+  const sibling = siblings?.password.get(stem);
+  const isUnrelated = (stem === '' && !named) || text.text.includes('@') || siblings?.passwordFile.get(stem);
   return sibling?.text && !isUnrelated ? { user: named, password: sibling.text, in: sibling } : undefined;
 }
 
@@ -90,10 +98,10 @@ function accountsOf({ facts, variables, command }: ServerSettings): Map<string, 
   return accounts;
 }
 
-function trustsEveryone({ variables, command }: ServerSettings): boolean {
+const trustsEveryone = memoizeByObject(({ variables, command }: ServerSettings): boolean => {
   const settings = [...Object.entries(variables).map((pair) => pair.join('=')), ...command];
   return settings.some((setting) => acceptsAnyPassword.test(setting));
-}
+});
 
 /** Returns the passwords of which a client needs one. A password that the settings don't show is undefined. */
 export function requiredPasswords(server: ServerSettings): (string | undefined)[] {
