@@ -65,3 +65,17 @@ it.each([
   const actions = await provider.provideCodeActions(document as unknown as vscode.TextDocument, range);
   expect(actions.map(({ title }) => title).filter((title) => title.startsWith('Restore'))).toEqual(titles);
 });
+
+it('two harms on one line list their acceptance once', async () => {
+  const harms = ['a', 'b'].map((comment) => ({
+    ...triedAt(underline),
+    restoring: [],
+    accepting: [{ ...restoreTo(comment), title: say('Accept') }],
+  }));
+  const underlines = { problemsAt: () => harms, repairsAt: () => [], isUnsure: () => false };
+  const provider = new StackQuickFixes({ underlines } as unknown as StackDiagnostics);
+  const document = { uri: vscode.Uri.file(file), version: 1, getText: () => text, positionAt() {} };
+
+  const actions = await provider.provideCodeActions(document as unknown as vscode.TextDocument, range);
+  expect(actions.map(({ title }) => title)).toEqual(['Accept']);
+});

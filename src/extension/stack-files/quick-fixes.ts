@@ -6,6 +6,7 @@ import { findFileStep } from '../../problems/fix';
 import { breaks } from '../../problems/level';
 import { linesOf, silencingFixes } from '../../rules/check/silencing';
 import { causeOf } from '../../rules/codes';
+import { onlyDeletes } from '../../stack/fixes/fix';
 import { applyEdits } from '../../stack/fixes/text-edits';
 import { editorText } from '../../views/model/editor-text';
 import { t } from '../../views/model/l10n';
@@ -15,7 +16,7 @@ import { inSlices } from '../slices';
 import { fileBeside, pathOfUri } from '../stacks/files';
 import { trials } from '../thread/trials';
 import type { StackDiagnostics } from './diagnostics';
-import { isAdaptation, onlyDeletes } from './model/fix-order';
+import { isAdaptation } from './model/fix-order';
 import { pageCommand } from './pages';
 import type { UnderlinedProblem } from './underlines';
 import { rangeOf } from './underlines';
@@ -59,6 +60,7 @@ export class StackQuickFixes implements vscode.CodeActionProvider {
     if (document.version !== version) return [];
 
     const [adaptations, corrections] = partition(ofRules, (offer) => adaptsRest(document, offer));
+    // A setting that the last commit lacks is probably wanted, so adapting the rest to it is better than deleting it.
     const [deletions, oldValues] = partition(restoring, ({ fix }) => fix !== undefined && onlyDeletes(fix));
     const repairing = dropRepeats([...corrections, ...repairs, ...oldValues, ...adaptations, ...deletions]);
     if (repairing[0]) repairing[0].isPreferred = true;
@@ -76,7 +78,9 @@ export class StackQuickFixes implements vscode.CodeActionProvider {
     // The editor moves an action without diagnostics behind those that have some.
     const diagnostics = [...new Set(problems.map(({ diagnostic }) => diagnostic))];
     for (const action of actions) action.diagnostics ??= diagnostics;
-    return actions;
+
+    // Nobody can choose between equal titles. The next problem's fix shows once the first has been applied.
+    return uniqBy(actions, ({ title }) => title);
   }
 
   async #fixAll(document: vscode.TextDocument): Promise<vscode.CodeAction[]> {

@@ -23,8 +23,8 @@ it.each([
 });
 
 it.each([
-  ['services:\n  web:\n    ports:\n      - 80\n     - 81\n', /^This list item is indented differently/],
-  ['services:\n  web:\n    image: a\n   user: b\n', /^The indentation of this line/],
+  ['services:\n  web:\n    ports:\n      - 80\n     - 81\n    - 82\n', /^This list item is indented differently/],
+  ['services:\n  web:\n    image: a\n   user: b\n   tty: true\n    init: true\n', /^The indentation of this line/],
   ['services: [\n', /^yaml: /],
 ])('the syntax error in %j is explained', (text, words) => {
   expect(check(text).map(({ message }) => english(message))).toEqual([expect.stringMatching(words)]);

@@ -3,7 +3,7 @@ import type { Message } from '../../stack/checks/file-problem';
 import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { correctionFix, removalFix } from '../../stack/fixes/fix';
-import { findRightPlaces, moveFix, parentName } from '../../stack/fixes/misplaced-keys';
+import { findPairPlace, findRightPlaces, moveFix, parentName } from '../../stack/fixes/misplaced-keys';
 import { hasOnlyServiceKeys } from '../../stack/fixes/misplaced-services';
 import { knownEntries } from '../../stack/schema/lookup';
 import type { Path } from '../../stack/yaml/values';
@@ -41,7 +41,9 @@ function reportMisplacedService(view: StackView, report: Report, path: Path): vo
 }
 
 function reportUnknown(view: StackView, report: Report, { parent, entry, path }: ExtraKey): void {
-  const remove = removalFix(view, path);
+  // Docker refuses an empty item too.
+  const isWholeItem = typeof parent.at(-1) === 'number' && view.entryNames(parent).size === 1;
+  const remove = removalFix(view, isWholeItem ? parent : path, say('Remove "{0}"', entry));
   const meant = closestSpelling(entry, knownEntries('3.13', parent));
   const rename =
     meant &&
@@ -49,7 +51,9 @@ function reportUnknown(view: StackView, report: Report, { parent, entry, path }:
       yaml.move(at, at.with(-1, meant)),
     );
 
-  const places = findRightPlaces(view, path, meant === undefined);
+  // `IMAGE` is a key in the wrong case, but `PORT` is a variable.
+  const pairPlace = meant === entry.toLowerCase() ? undefined : findPairPlace(view, path);
+  const places = pairPlace ? [pairPlace] : findRightPlaces(view, path, meant === undefined);
   if (places.length > 0) {
     const moves = places.map((place) => moveFix(view, path, place)).filter(({ steps }) => steps.length > 0);
     const fixes = [...(moves.length > 0 ? moves : [remove]), ...(rename ? [rename] : [])];

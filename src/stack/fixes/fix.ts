@@ -2,6 +2,7 @@
 
 import { isEqual } from 'es-toolkit/predicate';
 import type { Fix, TextEdit } from '../../problems/fix';
+import { findFileStep } from '../../problems/fix';
 import type { Message } from '../checks/file-problem';
 import { say } from '../checks/file-problem';
 import type { StackView } from '../checks/stack-view';
@@ -28,6 +29,8 @@ export function editFix({ name, document }: StackSource, title: Message, edit: (
 }
 
 export const markSafe = (fix: Fix, isSafe = true): Fix => (isSafe ? { ...fix, isSafe } : fix);
+
+export const onlyDeletes = (fix: Fix): boolean => findFileStep(fix)?.edits.every(({ text }) => text === '') ?? false;
 
 /** Corrects a problem at a path. If all users of an anchor have an equal `problemKey`, `edit` runs for each of them. */
 export function correctionFix(

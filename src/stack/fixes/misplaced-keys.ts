@@ -7,8 +7,10 @@ import type { StackView } from '../checks/stack-view';
 import { NEWEST } from '../schema/compose-schema';
 import { knownEntries } from '../schema/lookup';
 import type { Path } from '../yaml/values';
-import { isMap } from '../yaml/values';
+import { isList, isMap } from '../yaml/values';
 import { correctionFix } from './fix';
+import type { YamlEditor } from './yaml/editor';
+import { writtenText } from './yaml/outline';
 
 /** A stray `network` or `config` is hardly meant for one of these, unless the service has it. */
 const rareMappings: ReadonlySet<unknown> = new Set(['build', 'credential_spec']);
@@ -47,6 +49,23 @@ export function findRightPlaces(view: StackView, path: Path, mayRespell: boolean
   return fitting.filter((place) => distanceTo(place) === least);
 }
 
+const variableName = /^[A-Z][A-Z\d_]*$/;
+const labelName = /^[\w-]+(?:\.[\w-]+)+$/;
+
+/** Returns the place of a variable or a label that stands among the keys of its service. */
+export function findPairPlace(view: StackView, path: Path): Path | undefined {
+  const key = String(path.at(-1));
+  const service = path.slice(0, 2);
+  const value = view.at(path);
+  if (path[0] !== 'services' || path.length < 3 || path.length > 4 || isMap(value) || isList(value)) return undefined;
+
+  if (variableName.test(key)) return [...service, 'environment', key];
+
+  // `deploy.replicas` is a path of keys.
+  const startsWithKey = listPlaces(view, service).some((place) => key.startsWith(`${place.at(-1)}.`));
+  return labelName.test(key) && !startsWithKey ? [...service, 'deploy', 'labels', key] : undefined;
+}
+
 /** Names the mapping of a place as the user sees it: `deploy.placement`, or the service's name. */
 export const parentName = (place: Path): string => place.slice(place.length > 3 ? 2 : -2, -1).join('.');
 
@@ -64,7 +83,21 @@ export function moveFix(view: StackView, path: Path, place: Path): Fix {
   return correctionFix(view.sourceOf(path), path, title, (yaml, at) => {
     // The key can't move out of an anchor under `x-`, so only the anchor's users get it.
     const leavesAnchor = levelsUp > 1 && at[0] !== path[0];
+    const to = [...at.slice(0, -levelsUp), ...place.slice(depth)];
     if (leavesAnchor) yaml.remove(at);
-    else yaml.move(at, [...at.slice(0, -levelsUp), ...place.slice(depth)]);
+    else if (isList(yaml.get(to.slice(0, -1)))) moveIntoList(yaml, at, to);
+    else yaml.move(at, to);
   });
+}
+
+/** Variables and labels may be a list of `NAME=value`. */
+function moveIntoList(yaml: YamlEditor, from: Path, to: Path): void {
+  const value = yaml.get(from);
+  const name = String(to.at(-1));
+  const list = to.slice(0, -1);
+  if (yaml.items(list).some((item) => String(item).split('=', 1)[0] === name)) return;
+
+  const text = typeof value === 'string' ? value : (writtenText(yaml.document, from) ?? String(value));
+  yaml.append(list, value === null ? name : `${name}=${text}`, from);
+  yaml.remove(from);
 }

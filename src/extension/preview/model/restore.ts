@@ -1,10 +1,12 @@
 // Offers the last commit's values for a problem that has no trial, such as a file that Docker refuses.
 
+import { decodeTextFile } from '../../../formats/text';
 import type { Fix } from '../../../problems/fix';
 import type { FileProblem } from '../../../stack/checks/file-problem';
 import { loadStack } from '../../../stack/compose/load';
 import { folderOf } from '../../../stack/compose/paths';
 import { restoringFixes } from '../../../stack/fixes/restore';
+import { restoreLineFixes } from '../../../stack/fixes/restore-line';
 import { findCausingEdits } from '../../../trials/analysis/causing-edits';
 import { listEditsSince, openHead } from '../../analysis/model/commit';
 
@@ -16,10 +18,16 @@ export async function restoreFromHead(problem: FileProblem, text: string, worksp
   if (!head) return [];
 
   const loaded = loadStack({ files: [{ name, text }], folder, env: {}, keepUnset: true });
+  const [source] = loaded.sources;
+  if (source && source.document.problems.length > 0) {
+    const committed = await head.disk.read(name).then(decodeTextFile, () => undefined);
+    return committed === undefined ? [] : restoreLineFixes(source, committed, problem.range.start);
+  }
+
   const edits = await listEditsSince(head.disk, [{ stack, loaded }]);
 
   // Nothing shows that the commit lacks the problem, so only an edit of its own lines or names counts.
-  const { document } = loaded.sources[0] ?? {};
+  const { document } = source ?? {};
   const others = related.flatMap(({ file, range }) =>
     document && file === name ? { file, line: document.position(range.start).line } : [],
   );

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { say } from '../../../formats/message';
-import { fileFix, markSafe } from '../../../stack/fixes/fix';
-import { isAdaptation, onlyDeletes } from './fix-order';
+import { fileFix, markSafe, onlyDeletes } from '../../../stack/fixes/fix';
+import { isAdaptation } from './fix-order';
 
 const fixAt = (start: number, text = 'x', file = 'stack.yml') =>
   fileFix(say(''), file, [{ start, end: start + 1, text }]);

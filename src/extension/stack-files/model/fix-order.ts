@@ -9,6 +9,3 @@ export function isAdaptation(fix: Fix, file: string, line: TextRange): boolean {
   const isOnLine = step?.file === file && step.edits.some(({ start, end }) => start <= line.end && line.start <= end);
   return !fix.isSafe && !isOnLine;
 }
-
-/** A setting that the last commit lacks is probably wanted, so adapting the rest to it is better than deleting it. */
-export const onlyDeletes = (fix: Fix): boolean => findFileStep(fix)?.edits.every(({ text }) => text === '') ?? false;
