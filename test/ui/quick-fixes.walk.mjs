@@ -86,6 +86,43 @@ export default async function walk(workbench, step) {
     await repair('secret', /^Change to "db_password"/);
   });
 
+  const eraseAt = async (line, column, count = 1) => {
+    await workbench.goTo(line, column);
+    await workbench.press(...Array(count).fill('Delete'));
+  };
+  const expectOnly = async (text, line) => {
+    await problem(text).waitFor();
+    // The trial's underlines come later.
+    await page.waitForTimeout(2_000);
+    assert.equal(await problems.count(), 1);
+    assert.match(await problems.innerText(), new RegExp(`Ln ${line},`));
+  };
+
+  await step('a slip of indentation has one entry on its line, and the first fix repairs it', async () => {
+    await eraseAt(5, 1);
+    await expectOnly('It belongs directly under "db"', 5);
+    await repair('slip', /^Indent the line directly under "db"/);
+  });
+
+  await step('a variable on the level of its key goes back', async () => {
+    await eraseAt(7, 1, 2);
+    await expectOnly('It belongs directly under "environment"', 7);
+    await repair('variable', /^Indent the line directly under "environment"/);
+  });
+
+  await step('the last commit repairs what no small edit can', async () => {
+    await eraseAt(8, 26);
+    await problem('yaml-syntax').waitFor();
+    await workbench.press('F8', 'Escape');
+    await repair('commit', /^Restore line 8 from the last commit/);
+  });
+
+  await step('a misspelt variable of the image has one entry on its line', async () => {
+    await eraseAt(7, 18);
+    await expectOnly('needs "POSTGRES_PASSWORD_FILE"', 7);
+    await repair('required', /^Change to "POSTGRES_PASSWORD_FILE"/);
+  });
+
   await step('a misspelt image has one underline, on its own line', async () => {
     await typeAt(3, 14, 'g');
     await problem(/Ln 3,/).waitFor();
