@@ -13,7 +13,7 @@ it.each<[string[], string, object]>([
   [['deploy:', '  placement:', '    replicas: 2'], 'deploy', { deploy: { replicas: 2 } }],
   [['deploy:', '  replicas: 2', '  user: app'], 'api', { user: 'app', deploy: { replicas: 2 } }],
   [['retries: 3'], 'healthcheck', { healthcheck: { retries: 3 } }],
-  [['networks:', '  default:', 'aliases: [v1]'], 'networks.default', { networks: { default: { aliases: ['v1'] } } }],
+  [['aliases: [v1]', 'networks:', '  default:'], 'networks.default', { networks: { default: { aliases: ['v1'] } } }],
 ])('the key in %j moves under %s', (lines, parent, service) => {
   const text = stack(...lines);
   const { services, texts } = applyFirstFix('unknown-key', text);
