@@ -90,9 +90,9 @@ export interface Cause extends FileRules, CopyRules, SwarmRules {
   readonly isAboutNodeData?: true;
   /**
    * Set if the error can keep a task from starting. A trial decides that, unless the simulation can't show the fault.
-   * Then `keys` lists the service's keys whose change brings it in.
+   * Then `keys` lists the service's keys whose change brings it in. `isAtOnce` says that it comes before any other exit.
    */
-  readonly stopsTasks?: { readonly symptom: Symptom; readonly keys?: readonly string[] };
+  readonly stopsTasks?: { readonly symptom: Symptom; readonly keys?: readonly string[]; readonly isAtOnce?: true };
   /** True for a problem in a spec that may be why a running service fails. */
   readonly mayExplainFailure?: true;
   /** True if tasks end, or don't become ready. */

@@ -235,6 +235,7 @@ import { emptiedValue } from './variables/emptied-value';
 import { keptQuotes } from './variables/kept-quotes';
 import { lostDollar } from './variables/lost-dollar';
 import { lostEquals } from './variables/lost-equals';
+import { misspeltVariable } from './variables/misspelt-variable';
 import { nestedDefault } from './variables/nested-default';
 import { repeatedKey } from './variables/repeated-key';
 import { swallowedText } from './variables/swallowed-text';
@@ -272,6 +273,7 @@ export const families = {
     lostDollar,
     keptQuotes,
     lostEquals,
+    misspeltVariable,
     repeatedKey,
     emptiedValue,
     defaultedValue,

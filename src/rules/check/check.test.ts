@@ -53,9 +53,7 @@ describe('the checks of a stack file', () => {
 
   it("check explains a wrongly indented line, and doesn't blame indentation for other syntax errors", () => {
     const told = (text: string) => diagnose(text).map(({ message }) => english(message));
-    expect(told('services:\n  a:\n    image: x\n   ports: ["80:80"]\n')[0]).toMatch(
-      /^The indentation of this line matches none/,
-    );
+    expect(told('services:\n  a:\n    image: x\n   ports: ["80:80"]\n')[0]).toMatch(/^This line isn’t indented enough/);
     expect(told('services:\n  a:\n    image: "x" y\n')[0]).not.toContain('indentation');
   });
 

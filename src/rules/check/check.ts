@@ -19,6 +19,7 @@ import { causeOf } from '../codes';
 import type { EarlierForm, FileFacts, FileRule } from '../in-files';
 import { causes } from '../list';
 import { isReadable } from '../syntax/refusals';
+import { foldSlips } from '../syntax/slips';
 import { Report } from './report';
 import { silencedCodes, silencerOf } from './silencing';
 
@@ -162,7 +163,7 @@ export function* checkEachStack(
       silencers.set(name, yield* silencerOf(document.text));
     const isSilenced = (problem: FileProblem) => ignored.has(problem.code) || silencers.get(problem.file)?.(problem);
     const found = all.slice(refusals.length).filter((problem) => !dependsOnUnreadEntries(view, problem));
-    const shown = [...refusals, ...found.filter((problem) => !isSilenced(problem))];
+    const shown = yield* foldSlips(view, [...refusals, ...found.filter((problem) => !isSilenced(problem))]);
     results.push({
       problems: distinctProblems(sorted(view, shareFixes(shown))),
       silenced: found.filter(isSilenced),

@@ -2,6 +2,7 @@ import { ipvsTimeout } from '../../api/lab-link';
 import { say } from '../../formats/message';
 import { stateSince } from '../../observation/observation';
 import { hasTrait } from '../../simulation/daemon/images/facts';
+import { memoizeByObject } from '../../simulation/runtime/once';
 import { serviceFacts } from '../../stack/checks/effective-service';
 import type { StackView } from '../../stack/checks/stack-view';
 import type { ComposeService } from '../../stack/compose/types';
@@ -43,8 +44,9 @@ export const idleTimeout: Cause = {
   },
 };
 
-const keepsAlive = ({ sysctls, command, environment }: ComposeService): boolean =>
-  /keepalive/i.test(JSON.stringify([sysctls, command, environment]));
+const keepsAlive = memoizeByObject(({ sysctls, command, environment }: ComposeService): boolean =>
+  /keepalive/i.test(JSON.stringify([sysctls, command, environment])),
+);
 
 /** Reports database connections through a virtual IP, whose load balancer drops them after 900 s of silence. */
 function checkIdleConnections(facts: FileFacts, report: Report): void {

@@ -1,5 +1,6 @@
 // Finds out what happens when a service looks up each host name that it uses (DISC-35 to DISC-57).
 
+import { memoize } from 'es-toolkit/function';
 import { groupBy } from '../../formats/collections';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import type { IgnoredName, NetworkName, StackNames } from '../../stack/checks/discovery/names';
@@ -81,10 +82,15 @@ const groupByImage = memoizeByObject(({ services }: StackView) => [
   ...groupBy(services, ([, service]) => serviceFacts(service)),
 ]);
 
+const listPortNames = memoizeByObject((variables: object) =>
+  Object.keys(variables).filter((name) => /port/i.test(name)),
+);
+
 class Resolver {
   readonly #networks: readonly string[];
   /** Names from the service's own hosts file. */
   readonly #hosts: ReadonlySet<string>;
+  readonly #isCalled = memoize((server: string) => this.#hasClient(server));
 
   constructor(
     private readonly view: StackView,
@@ -169,14 +175,14 @@ class Resolver {
     if (host.includes('.')) return undefined;
 
     const variables = this.service.environment ?? {};
-    const ofSibling = Number(variables[findPortVariable(text.key, Object.keys(variables)) ?? '']) || undefined;
+    const ofSibling = Number(variables[findPortVariable(text.key, listPortNames(variables)) ?? '']) || undefined;
     const address = { scheme, port: port ?? ofSibling, variable: text.key };
     const wanted = groupByImage(this.view).flatMap(([facts, same]) => (isWantedServer(address, facts) ? same : []));
     const [server, rival] = wanted.filter(
       ([, other]) =>
         other !== this.service && this.view.networksOf(other).some((network) => this.#networks.includes(network)),
     );
-    return server && !rival && !this.#hasClient(server[0]) ? { kind: 'unused', meant: server[0] } : undefined;
+    return server && !rival && !this.#isCalled(server[0]) ? { kind: 'unused', meant: server[0] } : undefined;
   }
 
   /** Another stack counts only if it shares a network with the server, since many have a service of the same name. */

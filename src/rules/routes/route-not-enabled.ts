@@ -1,5 +1,7 @@
 import { isEnableLabel } from '../../formats/proxies/traefik/labels';
-import { say } from '../../stack/checks/file-problem';
+import { closestSpelling } from '../../formats/spelling';
+import type { Problem } from '../../problems/problem';
+import { isFileProblem, say } from '../../stack/checks/file-problem';
 import { labelFix } from '../../stack/fixes/labels';
 import { traefikPairsOf } from '../../stack/proxies/pairs';
 import { hasSwarmProvider, isRead, readersOf } from '../../stack/proxies/traefik-setup';
@@ -24,6 +26,10 @@ export const routeNotEnabled: Cause = {
     example: 'deploy:\n  labels:\n    - traefik.enable=true',
   },
 };
+
+/** True for the problem of a label such as `traefik.enabled`, which is why its service isn't enabled. */
+export const misspellsEnable = (problem: Problem): boolean =>
+  isFileProblem(problem) && closestSpelling(problem.setting?.at(-1) ?? '', ['traefik.enable'], 2) !== undefined;
 
 function checkEnabled({ view, traefiks }: FileFacts, report: Report): void {
   for (const own of listRouted(view)) {

@@ -73,7 +73,7 @@ export function mentionsInSpec(service: Service, isKnown: HostFilter): Mention[]
       port: portOf(reference, variables, before),
       scheme: reference.scheme,
       declaredIn: key ? inVariable(key) : inCommand,
-      login: loginFor(reference, () => environment),
+      login: loginFor(reference, environment),
       slot: key || `command ${textBefore(reference).slice(-slotLength)}`,
       isDoubtful: isPassive || reference.certainty === 'likely',
     };

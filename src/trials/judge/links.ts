@@ -10,6 +10,7 @@ import { causeOf, causesOfError } from '../../rules/codes';
 import { lostServer } from '../../rules/connections/lost-server';
 import { ambiguousName } from '../../rules/names/ambiguous-name';
 import { portNotServed } from '../../rules/ports/port-not-served';
+import { misspellsEnable, routeNotEnabled } from '../../rules/routes/route-not-enabled';
 import { bareName } from '../../stack/checks/discovery/names';
 import type { FileProblem } from '../../stack/checks/file-problem';
 import type { TriedConnection } from '../connections/connection';
@@ -74,14 +75,16 @@ function showsSymptomOf(fileProblem: Problem, { symptom, evidence = [] }: Proble
   const cause = causeOf(fileProblem);
   if (!cause || cause.stopsTasks?.symptom !== symptom) return false;
 
-  return symptom !== 'exit' || evidence.some((line) => causesOfError(english(line)).includes(cause));
+  if (symptom !== 'exit' || cause.stopsTasks?.isAtOnce) return true;
+  return evidence.some((line) => causesOfError(english(line)).includes(cause));
 }
 
 /** True if a problem in the files is the cause of a connection's result. */
 export function explainsConnection(fileProblem: Problem, connection: TriedConnection): boolean {
   const { kind, code, preciseCode, service, host, fault, leadsTo = [] } = connection;
   const cause = causeOf(fileProblem);
-  const leadsToIt = code !== undefined && preciseCode === undefined && cause?.leadsTo?.code === code;
+  const isPrecise = preciseCode === undefined || (preciseCode === routeNotEnabled.code && misspellsEnable(fileProblem));
+  const leadsToIt = code !== undefined && isPrecise && cause?.leadsTo?.code === code;
   const isCause = leadsToIt || connectionCodes(connection).includes(fileProblem.code);
   if (!isCause || (kind !== 'port' && kind !== 'route' && !isAboutHost(fileProblem, host))) return false;
 
