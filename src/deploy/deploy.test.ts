@@ -238,7 +238,10 @@ it.each([
   const through = intercept(({ path }) =>
     path.startsWith('/services?') && left-- > 0 ? refusal(500, message) : undefined,
   );
-  const wait = async () => ((left = times), 'well' as const);
+  async function wait() {
+    left = times;
+    return 'well' as const;
+  }
   expect((await stack.deploy(pair(1), { client: through, dialogs: { wait } })).outcome).toBe(outcome);
 });
 
@@ -528,7 +531,11 @@ describe('a rollback', () => {
     for (const tag of [1, 2, 3]) await stack.deploy(paced(tag));
     let isDead = false;
     const through = intercept(() => (isDead ? Promise.reject(new Error('killed')) : undefined));
-    await stack.rollBack('previous', { client: through, dialogs: { wait: async () => ((isDead = true), 'well') } });
+    async function wait() {
+      isDead = true;
+      return 'well' as const;
+    }
+    await stack.rollBack('previous', { client: through, dialogs: { wait } });
     expect((await stack.results()).at(-1)).toBe('4 unfinished');
 
     await stack.rollBack('previous');

@@ -46,7 +46,7 @@ export async function openSwarm() {
   async function carryOut(release: Release, way: Way) {
     const through = way.client ?? client;
     const session = { client: through, clock, sender: 'ann@laptop', ...way.session };
-    const wait = async () => (await trial.pass(60_000), way.outcome ?? 'well');
+    const wait = () => trial.pass(60_000).then(() => way.outcome ?? 'well');
     return deployRelease(session, release, await release.prepare(through), { wait, ...way.dialogs });
   }
 

@@ -3,13 +3,14 @@ import path from 'node:path';
 import { PassThrough } from 'node:stream';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
-import { openDeploymentFile } from '../../client/node/deployment-files';
+import { stateFolder } from '../../client/node/home';
 import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { listenHttp } from '../../simulation/engine/listeners/http-listener';
 import { plan, planWithoutProject } from '../plan';
 import { folderWith, run } from '../testing/run';
 import { deploy } from './command';
+import { history } from './history';
 
 /** Serves a swarm that advances its clock whenever a client lists the tasks, so that no wait takes real time. */
 async function openSwarm(files: Readonly<Record<string, string>> = {}) {
@@ -22,7 +23,7 @@ async function openSwarm(files: Readonly<Record<string, string>> = {}) {
 
   const listener = await listenHttp({ kind: 'unix', path: `${folder}/s` }, async (request) => {
     if (request.method === 'GET') reads.push(request.path);
-    if (request.method !== 'GET') {
+    if (request.method !== 'GET' && !request.path.includes('/configs')) {
       writes.push(request.path);
       await hooks.beforeWrite(request.path);
     } else if (request.path.includes('/info')) await client.lab.step({ milliseconds: 40_000 });
@@ -54,6 +55,10 @@ async function openSwarm(files: Readonly<Record<string, string>> = {}) {
     },
     images: async () =>
       (await client.services.list()).map(({ Spec }) => Spec.TaskTemplate.ContainerSpec?.Image?.split('@')[0]).sort(),
+    ask(command: typeof plan, ...args: string[]) {
+      vi.spyOn(process, 'cwd').mockReturnValue(folder);
+      return run(command, '--host', `unix://${folder}/s`, ...args);
+    },
     async edit(name: string, Image: string) {
       const { ID, Version, Spec } = await client.services.inspect(name);
       const TaskTemplate = { ...Spec.TaskTemplate, ContainerSpec: { ...Spec.TaskTemplate.ContainerSpec, Image } };
@@ -62,10 +67,10 @@ async function openSwarm(files: Readonly<Record<string, string>> = {}) {
   };
 }
 
-/** Gives the next run a terminal, in which the user types this answer. */
-function typeAnswer(answer: string): void {
+/** Gives the next run a terminal, in which the user types these answers. */
+function typeAnswer(...answers: string[]): void {
   const input = Object.assign(new PassThrough(), { isTTY: true });
-  input.write(`${answer}\n`);
+  input.on('newListener', (event) => event === 'data' && setImmediate(() => input.write(`${answers.shift()}\n`)));
   vi.spyOn(process, 'stdin', 'get').mockReturnValue(input as never);
 }
 
@@ -78,8 +83,12 @@ const database = (version: number, volume = 'rows') => ({
 });
 
 it('writes only to a named swarm, with a yes, and without harm', async () => {
-  const { release, writes } = await openSwarm();
-  await expect(run(deploy, '--yes')).rejects.toThrow('add --context NAME');
+  const { folder, release, writes } = await openSwarm({ 'shop.yml': JSON.stringify({ services: pair(1) }) });
+  vi.spyOn(process, 'cwd').mockReturnValue(folder);
+  expect(await run(deploy, '--yes', '-c', 'shop.yml', 'shop')).toMatchObject({
+    status: 2,
+    err: expect.stringContaining('Add --context NAME'),
+  });
   await expect(release({ db: database(17) })).rejects.toThrow('agree with --yes');
   expect(writes).toEqual([]);
 
@@ -88,21 +97,75 @@ it('writes only to a named swarm, with a yes, and without harm', async () => {
   expect(writes).toEqual([]);
 });
 
-it('the question names each removal and each hotfix, and --yes alone reverts no hotfix', async () => {
-  const { release, edit, writes, images } = await openSwarm();
+it('the question names each removal, and a no sends nothing', async () => {
+  const { release, writes } = await openSwarm();
   await release(pair(1), '--yes');
-  await edit('shop_a', 'acme/a:fix');
-  const next = { a: pair(1).a };
 
   typeAnswer('n');
-  const declined = await release(next, '--prune');
-  expect(declined.err).toMatch(/removes the service shop_b.*made to shop_a by hand.*Deploy shop to .*\? \[y\/N\]/s);
+  const declined = await release({ a: pair(1).a }, '--prune');
+  expect(declined.err).toMatch(/removes the service shop_b.*Deploy shop to .*\? \[y\/N\]/s);
   expect([declined.status, writes]).toEqual([1, []]);
+});
 
-  expect((await release(next, '--prune', '--yes')).err).toContain('add --accept reverted-change:shop_a');
-  expect(writes).toEqual([]);
-  expect((await release(next, '--prune', '--yes', '--accept', 'reverted-change:a')).status).toBe(0);
-  expect(await images()).toEqual(['acme/a:1']);
+it('a hotfix stops the deployment and the plan, unless the files have it or the user accepts its loss', async () => {
+  const { folder, release, ask, edit, writes, images } = await openSwarm();
+  await release(pair(1), '--yes');
+  await edit('shop_a', 'acme/a:fix');
+
+  const stopped = await release(pair(1), '--yes');
+  expect([stopped.status, stopped.out, writes]).toEqual([1, expect.stringContaining('reverted-change'), []]);
+  expect((await ask(plan, '--stack', 'shop', `${folder}/shop.yml`)).status).toBe(1);
+  expect((await release({ ...pair(2), a: { image: 'acme/a:fix' } }, '--yes')).status).toBe(0);
+
+  await edit('shop_b', 'acme/b:fix');
+  expect((await release(pair(1), '--yes', '--accept', 'reverted-change:b')).status).toBe(0);
+  expect(await images()).toEqual(['acme/a:1', 'acme/b:1']);
+});
+
+it('a variable without a value stops the run, unless the file allows that or the stack runs that way', async () => {
+  const { release, writes } = await openSwarm();
+  const using = (TOKEN: string) => ({ a: { image: 'acme/a:1', environment: { TOKEN } } });
+
+  expect([(await release(using('$NOT_SET_ANYWHERE'), '--yes')).status, writes]).toEqual([1, []]);
+  expect((await release(using(`\${NOT_SET_ANYWHERE:-}`), '--yes')).status).toBe(0);
+  expect((await release(using('$NOT_SET_ANYWHERE'), '--yes')).status).toBe(0);
+});
+
+it.each([
+  [{}, 0],
+  [{ ports: ['8080:80'] }, 1],
+  [{ volumes: ['/srv/rows:/data'] }, 1],
+])(
+  'a new name for a running stack’s files is a second copy, and stops if both share something (%j)',
+  async (more, status) => {
+    const { folder, release, start } = await openSwarm();
+    await release({ a: { image: 'acme/a:1', ...more } }, '--yes', '--accept', 'missing-bind-source');
+
+    const second = await start('--yes', '--stack', 'shop2', `${folder}/shop.yml`);
+    expect([second.status, second.out]).toEqual([status, expect.stringContaining('second copy')]);
+  },
+);
+
+it('the history has each release with what it has changed, and hides values that get passed on', async () => {
+  const { release, ask, edit } = await openSwarm();
+  const withPin = (PIN: string) => ({ a: { image: 'acme/a:1', environment: { DB_PASSWORD: PIN } } });
+  await release(withPin('plum-4711'), '--yes');
+  await release(withPin('pear-0815'), '--yes');
+  await edit('shop_a', 'acme/a:fix');
+
+  const { out } = await ask(history, '--stack', 'shop');
+  expect(out).toMatch(
+    /^Release 3 .*another tool, running\n.*acme\/a:fix.*Release 2 .*DB_PASSWORD.*Release 1 .*\+ shop_a/s,
+  );
+  const json = (await ask(history, '--stack', 'shop', '--format', 'json')).out;
+  expect(JSON.parse(json).releases.map(({ result }: { result: string }) => result)).toEqual([
+    'found',
+    'succeeded',
+    'succeeded',
+  ]);
+  expect(out + json).not.toMatch(/4711|0815/);
+  expect((await ask(history, '--stack', 'shop', '--show-values')).out).toContain('0815');
+  expect((await ask(history, '--stack', 'other')).status).toBe(2);
 });
 
 it('a change of our own is no hotfix', async () => {
@@ -111,7 +174,7 @@ it('a change of our own is no hotfix', async () => {
     expect((await release({ a: { image: 'acme/a:1', deploy: { replicas } } }, '--yes')).status).toBe(0);
 });
 
-it('a spec that changes meanwhile ends the writes, and the next run says where things stand', async () => {
+it('a spec that changes meanwhile ends the writes, and a rollback restores a whole release', async () => {
   const { release, start, edit, hooks, images } = await openSwarm();
   await release(pair(1), '--yes');
   hooks.beforeWrite = () => edit('shop_b', 'acme/b:theirs');
@@ -120,9 +183,8 @@ it('a spec that changes meanwhile ends the writes, and the next run says where t
   expect([stopped.status, await images()]).toEqual([1, ['acme/a:2', 'acme/b:theirs']]);
 
   hooks.beforeWrite = async () => {};
-  const back = await start('--rollback', '--yes', '--stack', 'shop');
-  expect(back.err).toContain('stopped half way. Services that differ from the state before it: shop_a.');
-  expect([back.status, await images()]).toEqual([0, ['acme/a:1', 'acme/b:theirs']]);
+  const back = await start('--rollback', '--to', '1', '--yes', '--stack', 'shop');
+  expect([back.status, await images()]).toEqual([0, ['acme/a:1', 'acme/b:1']]);
 });
 
 it('sends the files that it has planned, and a failure is taken back only on request', async () => {
@@ -147,7 +209,7 @@ it('sends the files that it has planned, and a failure is taken back only on req
   expect(paused.err).toMatch(/swarmscope deploy --rollback --host \S+ --stack shop\n/);
   expect([paused.status, await images()]).toEqual([1, ['acme/a:1', 'acme/b:1', 'acme/c:2']]);
   const back = await start('--rollback', '--yes', '--stack', 'shop');
-  expect([back.status, back.err]).toEqual([0, expect.stringContaining('This removes the service shop_c.')]);
+  expect([back.status, back.out]).toEqual([0, expect.stringMatching(/- .*shop_c/)]);
 
   const restored = await fail('--failure-action', 'rollback');
   expect([restored.status, await images()]).toEqual([1, ['acme/a:1', 'acme/b:1']]);
@@ -159,17 +221,20 @@ it.each([
 ])(
   'the Markdown report after the wait quotes a whole log line only with --show-values (%j)',
   async (args, isQuoted) => {
-    const { release, client, hooks } = await openSwarm();
-    await release(pair(1), '--yes');
-    // The plan can't know that another service of the stack will crash.
-    hooks.beforeWrite = async () => {
-      const { ID, Version, Spec } = await client.services.inspect('shop_b');
-      const Command = ['sh', '-c', 'echo "error: no order of $(echo anaJ | rev) Novak"; exit 1'];
-      const TaskTemplate = { ...Spec.TaskTemplate, ContainerSpec: { Image: 'alpine', Command } };
-      await client.services.update(ID, Version.Index, { ...Spec, TaskTemplate });
-    };
+    const { release } = await openSwarm();
+    const running = (script: string) => ({
+      a: {
+        ...database(17),
+        image: 'alpine',
+        command: ['sh', '-c', `cd /var/lib/postgresql/data; ${script}; sleep 99999`],
+      },
+    });
+    // The plan can't know what an earlier release has left in the volume.
+    await release(running('touch bad'), '--yes');
+    await release(running('true'), '--yes');
 
-    const { status, out } = await release({ a: pair(2).a }, '--yes', '--format', 'markdown', ...args);
+    const crash = 'if [ -f bad ]; then echo "error: no order of $$(echo anaJ | rev) Novak"; exit 1; fi';
+    const { status, out } = await release(running(crash), '--yes', '--format', 'markdown', ...args);
     expect(status).toBe(1);
     expect(out).toContain(isQuoted ? 'Jana Novak' : '(not quoted; run: docker service logs');
     expect(out.includes('Jana Novak')).toBe(isQuoted);
@@ -182,23 +247,28 @@ it('a rollback removes a new service that runs, and stops one that had no replic
   await release({ ...pair(1), b: idle(0) }, '--yes');
   await release({ ...pair(1), b: idle(1), c: { image: 'acme/c:1' } }, '--yes');
 
-  const { status, out } = await start('--rollback', '--yes', '--stack', 'shop');
+  const bare = await start('--rollback', '--yes', '--stack', 'shop');
+  expect([bare.err, (await images()).length]).toEqual([expect.stringContaining('add --to previous'), 3]);
+
+  const { status, out } = await start('--rollback', '--to', 'previous', '--yes', '--stack', 'shop');
   expect([status, await images()]).toEqual([0, ['acme/a:1', 'acme/b:1']]);
   expect(out).toContain('shop_b goes down');
   expect(out).not.toContain('shop_c goes down');
 });
 
-it('a rollback stops at an older PostgreSQL on newer data', async () => {
+it('a rollback to a saved state stops at an older PostgreSQL on newer data', async () => {
   const { folder, client, start, writes } = await openSwarm();
   fs.writeFileSync(`${folder}/s.yml`, JSON.stringify({ services: { db: database(17) }, volumes: { rows: {} } }));
   await start('--yes', '--stack', 'sample', `${folder}/s.yml`);
-  const file = await openDeploymentFile(client, 'sample');
-  if (process.platform !== 'win32') expect(fs.statSync(file.path).mode & 0o777).toBe(0o600);
+  await client.configs.remove('sample.release.1');
 
-  await file.write(fs.readFileSync(path.join(__dirname, '../../trials/deploy/testing/saved-1.json'), 'utf8'));
-  const { status, out } = await start('--rollback', '--yes', '--stack', 'sample');
+  const { ID, CreatedAt = '' } = (await client.system.info()).Swarm.Cluster ?? {};
+  const saved = path.join(stateFolder(), 'deployments', `${ID}-${Date.parse(CreatedAt)}`, 'sample.json');
+  fs.cpSync(path.join(__dirname, '../../deploy/testing/saved-1.json'), saved);
+
+  const { status, out } = await start('--rollback', '--to', 'previous', '--yes', '--stack', 'sample');
   expect(out).toContain('database files are incompatible with server');
-  expect([status, writes]).toEqual([1, []]);
+  expect([status, writes, fs.existsSync(saved)]).toEqual([1, [], true]);
 });
 
 it('a folder’s stacks go in the plan’s order, and the first failure ends the run', async () => {
@@ -214,10 +284,10 @@ it('a folder’s stacks go in the plan’s order, and the first failure ends the
   hooks.beforeWrite = async () => {};
   await client.services.remove('base_b');
   expect([(await start('--yes')).status, await images()]).toEqual([0, ['acme/a:1', 'acme/b:1']]);
-  await expect(start('--rollback', '--yes')).rejects.toThrow('choose the stack with --stack');
+  expect((await start('--rollback', '--yes')).err).toContain('choose the stack with --stack');
 });
 
-it('a folder’s stacks share one reading of the swarm, until one of them changes', async () => {
+it('a folder’s stacks get no wait while they are unchanged', async () => {
   const stack = (note: string) => `services: {web: {image: "acme/a:1", deploy: {labels: {note: ${note}}}}}`;
   const { folder, start, reads } = await openSwarm({
     'swarmscope.yml': 'stacks: {a: a.yml, b: b.yml, c: c.yml}',
@@ -231,23 +301,41 @@ it('a folder’s stacks share one reading of the swarm, until one of them change
     return reads.filter((path) => path.endsWith('/swarm')).length;
   };
 
-  expect(await countReadings()).toBe(1);
+  expect(await countReadings()).toBe(0);
   fs.writeFileSync(`${folder}/b.yml`, stack('new'));
-  expect(await countReadings()).toBe(2);
+  expect(await countReadings()).toBe(1);
 });
 
-it.each([
-  ['--prune', ['acme/a:1']],
-  ['', ['acme/a:1', 'acme/b:1']],
-])('a stack is pruned if its deploy script is (%j)', async (option, left) => {
-  const { folder, start, images } = await openSwarm({
-    'deploy.sh': `docker stack deploy ${option} -c shop.yml shop`,
+it('a script’s name is only a guess until the user has it written down, and its --prune never counts', async () => {
+  const { folder, start, images, writes } = await openSwarm({
+    'deploy.sh': 'docker stack deploy --prune -c shop.yml store',
     'shop.yml': JSON.stringify({ services: pair(1) }),
   });
-  await start('--yes');
-  fs.writeFileSync(`${folder}/shop.yml`, JSON.stringify({ services: { a: pair(1).a } }));
+  const refused = await start('--yes');
+  expect([refused.status, writes]).toEqual([2, []]);
+  expect(refused.err).toMatch(/swarmscope deploy --host \S+ --yes -c shop.yml store\n/);
 
-  expect([(await start('--yes')).status, await images()]).toEqual([0, left]);
+  typeAnswer('n');
+  expect([(await start()).status, fs.existsSync(`${folder}/swarmscope.yml`)]).toEqual([2, false]);
+
+  typeAnswer('y', 'y');
+  expect((await start()).status).toBe(0);
+  expect(fs.readFileSync(`${folder}/swarmscope.yml`, 'utf8')).toMatch(/store:.*shop\.yml/s);
+
+  fs.writeFileSync(`${folder}/shop.yml`, JSON.stringify({ services: { a: pair(1).a } }));
+  expect([(await start('--yes')).status, await images()]).toEqual([0, ['acme/a:1', 'acme/b:1']]);
+  fs.appendFileSync(`${folder}/swarmscope.yml`, 'swarms: {main: {prune: true}}\n');
+  expect([(await start('--yes', '--prune=false')).status, await images()]).toEqual([0, ['acme/a:1', 'acme/b:1']]);
+  expect([(await start('--yes')).status, await images()]).toEqual([0, ['acme/a:1']]);
+});
+
+it.each([['--stack', ''], ['-c', ' ', 'shop'], ['']])('an empty argument sends nothing: %j', async (...args) => {
+  const { start, writes } = await openSwarm({
+    'swarmscope.yml': 'stacks: {shop: a.yml}',
+    'a.yml': JSON.stringify({ services: pair(1) }),
+  });
+  const { status, err } = await start('--yes', ...args);
+  expect([status, err, writes]).toEqual([2, expect.stringContaining('is empty'), []]);
 });
 
 it('a converted stack gets its env files as Compose reads them, and no example is ever sent', async () => {
@@ -262,7 +350,7 @@ it('a converted stack gets its env files as Compose reads them, and no example i
   vi.spyOn(process, 'cwd').mockReturnValue(folder);
   const planned = await run(plan, '--host', `unix://${folder}/s`, ...converted.slice(1));
   expect([planned.status, planned.err]).toEqual([2, expect.stringContaining('--variables .env')]);
-  expect((await start('--yes', '--stack', 't', `${folder}/template.yml`)).status).toBe(2);
+  expect((await start('--yes', '--stack', 't', `${folder}/template.yml`)).status).toBe(1);
   expect(writes).toEqual([]);
 
   expect((await start(...converted, '--variables', `${folder}/.env`)).status).toBe(0);
