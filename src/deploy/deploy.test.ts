@@ -153,9 +153,10 @@ describe('two runs', () => {
     await expect(carryOut(late, {})).rejects.toThrow('another run has begun');
 
     let other: Promise<unknown> | undefined;
-    const through = intercept(
-      async ({ path }) => void (path === '/configs/create' && (await (other ??= stack.deploy(pair(4))))),
-    );
+    const through = intercept(async ({ path }) => {
+      if (path === '/configs/create') other ??= stack.deploy(pair(4));
+      await other;
+    });
     await expect(stack.deploy(pair(5), { client: through })).rejects.toMatchObject({ name: 'OutdatedPlan' });
     expect(await stack.describe()).toBe('a:4, b:4');
   });
@@ -448,6 +449,11 @@ describe('a rollback', () => {
     await bad.deploy(pair(1), { client: dropAt(3, false) });
     expect((await bad.rollBack('previous')).outcome).toBe('unchanged');
     expect([await bad.describe(), (await networks()).includes(`${bad.name}_default`)]).toEqual(['', false]);
+
+    const failed = newStack();
+    await failed.deploy(pair(1), { outcome: 'failed' });
+    await failed.rollBack('previous');
+    expect(await failed.describe()).toBe('');
   });
 
   it('to a number needs a release that is kept, and was sent as a whole', async () => {
@@ -514,7 +520,10 @@ describe('a rollback', () => {
     const stack = newStack();
     const pace = async () => (await client.services.inspect(`${stack.name}_a`)).Spec.UpdateConfig?.Parallelism;
     const seen: unknown[] = [];
-    const wait = async () => (seen.push(await pace()), 'well' as const);
+    async function wait() {
+      seen.push(await pace());
+      return 'well' as const;
+    }
 
     await stack.deploy(paced(1));
     for (const next of [paced(2), paced(1, { team: 'red' })]) {

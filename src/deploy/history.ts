@@ -101,7 +101,11 @@ export function findPrevious({ records, state }: History): ReleaseRecord | undef
 
   const isEarlier = (record: ReleaseRecord) =>
     record.number < originOf(newest) && originOf(record) < originOf(newest) && isSound(record);
-  return records.findLast((record) => isEarlier(record) && hasServices(record) && !isSameState(state, record.services));
+  const previous = records.findLast(
+    (record) => isEarlier(record) && hasServices(record) && !isSameState(state, record.services),
+  );
+  const isFailedDeployment = newest.result === 'failed' && newest.restores === undefined;
+  return previous ?? (isFailedDeployment ? findWayBack(records) : undefined);
 }
 
 const hasServices = ({ services }: ReleaseRecord): boolean => services.length > 0;

@@ -28,7 +28,7 @@ function read(call: string, project?: string, more = {}) {
     files,
     folders: exactFiles.length + files.length + folders.length > 0 ? folders : ['/repo'],
   };
-  const projectFile = project === undefined ? {} : { 'swarmscope.yml': project };
+  const projectFile: Record<string, string> = project === undefined ? {} : { 'swarmscope.yml': project };
   return readRequest(args, memoryDisk({ ...misleading, ...projectFile, ...more }));
 }
 

@@ -17,6 +17,7 @@ import type { ResolveImage } from '../stack/deploy/deploy';
 import { taggedImage } from '../stack/deploy/image';
 import type { Commit, ReleaseRecord } from '../stack/releases/record';
 import { readRecords } from '../stack/releases/record';
+import type { Version } from '../stack/releases/versions';
 import type { Cause } from './cause';
 import { clauseOfCause } from './cause';
 
@@ -35,6 +36,8 @@ export interface CopyRules {
 export interface ReleaseInputs {
   /** True if `swarmscope deploy` sends the stack, and not Docker. */
   readonly isOwnDeployment?: boolean | undefined;
+  /** The secrets and configs in which `swarmscope deploy` keeps the contents of the files. */
+  readonly versions?: readonly Version[] | undefined;
   /** The variables whose values lack a part, because they refer to one that is unset or empty. */
   readonly cutVariables?: readonly string[] | undefined;
   /** The commit of the files, and those of the running releases that Git knows to come after it. */

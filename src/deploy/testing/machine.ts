@@ -126,7 +126,7 @@ export async function openSwarm() {
 }
 
 /** Returns a stack file whose services have these tags, and no tasks. */
-export const tagged = (tags: Readonly<Record<string, number>>, more: object = {}) => ({
+export const tagged = (tags: Readonly<Record<string, number | undefined>>, more: object = {}) => ({
   services: Object.fromEntries(
     Object.entries(tags).map(([name, tag]) => [
       name,

@@ -146,6 +146,28 @@ it.each([
   },
 );
 
+it('an edited secret is rolled out, unless a database would keep its old password', async () => {
+  const { folder, start } = await openSwarm({ key: 'one', password: 'one' });
+  const environment = { POSTGRES_PASSWORD_FILE: '/run/secrets/password' };
+  const services = {
+    db: { ...database(17), environment, secrets: ['password'] },
+    a: { ...pair(1).a, secrets: ['key'] },
+  };
+  const secrets = { key: { file: 'key' }, password: { file: 'password' } };
+  fs.writeFileSync(`${folder}/s.yml`, JSON.stringify({ services, secrets, volumes: { rows: {} } }));
+  await start('--yes', '-c', 's.yml', 'shop');
+
+  fs.writeFileSync(`${folder}/key`, 'two');
+  const rotated = await start('--yes', '-c', 's.yml', 'shop');
+  expect([rotated.status, rotated.out]).toEqual([0, expect.stringContaining('shop_key_v2')]);
+  expect(rotated.out).not.toContain('another order');
+
+  fs.writeFileSync(`${folder}/password`, 'two');
+  const stopped = await start('--yes', '-c', 's.yml', 'shop');
+  expect([stopped.status, stopped.out]).toEqual([1, expect.stringContaining('keeps the old password')]);
+  expect((await start('--yes', '-c', 's.yml', 'shop', '--accept', 'first-start-password')).status).toBe(0);
+});
+
 it('the history has each release with what it has changed, and hides values that get passed on', async () => {
   const { release, ask, edit } = await openSwarm();
   const withPin = (PIN: string) => ({ a: { image: 'acme/a:1', environment: { DB_PASSWORD: PIN } } });

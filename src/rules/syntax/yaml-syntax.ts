@@ -24,7 +24,7 @@ export const yamlSyntax: Cause = {
     rule: 'All entries of a mapping start in the same column. Use spaces, not tabs, for the indentation. Each key appears only once in a mapping. To merge several anchors, write `<<: [*one, *other]`.',
     details: [
       'Up to version 27, the `docker` command accepts several `<<` keys in a mapping, and the last one wins. The quick fix keeps that result by reversing their order. A mapping’s own keys now always win, even if they stand above the `<<`.',
-      'Swarmscope also uses this code for valid YAML that is too large for it, or nested too deeply. The message then names the limit.',
+      'Swarmscope also uses this code for valid YAML that is too large for it, or nested too deeply. The problem then names the limit.',
     ],
     fix: 'Compare the indentation with the lines around it, and look for a missing quote or colon.',
   },

@@ -155,10 +155,14 @@ it('a running image without a digest is doubted for the nodes that haven’t run
 });
 
 it('a private image is doubted if new tasks need it, and the nodes get no login', () => {
-  const answering = (needsLogin: boolean) => ({ registry: new Map([['app:2', { kind: 'found', needsLogin }]]) });
+  const answering = (isDenied: boolean) => ({
+    registry: new Map([['app:2', { kind: 'unknown', isDenied }]]),
+    logins: new Set(['app:2']),
+  });
 
   expect(doubts(privateImage, {}, {}, {}, answering(true))).toHaveLength(1);
   expect(doubts(privateImage, {}, {}, {}, answering(false))).toEqual([]);
+  expect(doubts(privateImage, {}, {}, {}, { ...answering(true), logins: new Set() })).toEqual([]);
   expect(doubts(privateImage, {}, {}, { starts: false }, answering(true))).toEqual([]);
   expect(doubts(privateImage, {}, {}, {}, { ...answering(true), withRegistryAuth: true })).toEqual([]);
 });

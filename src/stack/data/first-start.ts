@@ -10,6 +10,8 @@ export interface IgnoredSettings {
   readonly storage: string;
   /** The names of the changed variables that hold the image's passwords. */
   readonly passwords: readonly string[];
+  /** The old and the new name of each secret or config with such a password. */
+  readonly passwordFiles: readonly { readonly old: string; readonly now: string }[];
   /** The names of the other changed variables, and the paths of new scripts for the first start. */
   readonly settings: readonly string[];
 }
@@ -32,9 +34,12 @@ export function findIgnoredSettings(
   const oldScripts = listScripts(old);
   const scripts = [...listScripts(now)].filter(([path, source]) => oldScripts.get(path) !== source);
 
+  const passwords = findChangedVariables(old, now, definition?.firstStartPasswords);
+
   return {
     storage: existing.name,
-    passwords: findChangedVariables(old, now, definition?.firstStartPasswords),
+    passwords,
+    passwordFiles: passwords.map((name) => ({ old: findFile(old, name) ?? '', now: findFile(now, name) ?? '' })),
     settings: [...findChangedVariables(old, now, software.firstStartSettings), ...scripts.map(([path]) => path)],
   };
 }
@@ -61,12 +66,20 @@ function listScripts({ Configs = [], Mounts = [] }: ContainerSpec): Map<string, 
 }
 
 /** Returns a text that changes whenever a variable's value may change. A secret never changes, so its name stands for it. */
-function identifyValue({ Env, Secrets, Configs }: ContainerSpec, variable: string): string | undefined {
-  const read = (key: string) => Env?.findLast((pair) => pair.startsWith(`${key}=`))?.slice(key.length + 1);
-  const path = read(`${variable}_FILE`);
-  if (!path) return read(variable);
+function identifyValue(container: ContainerSpec, variable: string): string | undefined {
+  const file = findFile(container, variable);
+  return file === undefined ? readVariable(container, variable) : `file ${file}`;
+}
 
-  const secret = Secrets?.find(({ File }) => [File?.Name, `/run/secrets/${File?.Name}`].includes(path));
-  const config = Configs?.find(({ File }) => [File?.Name, `/${File?.Name}`].includes(path));
-  return `file ${secret?.SecretName ?? config?.ConfigName ?? path}`;
+const readVariable = ({ Env }: ContainerSpec, key: string): string | undefined =>
+  Env?.findLast((pair) => pair.startsWith(`${key}=`))?.slice(key.length + 1);
+
+/** Returns the name of the secret or config that has a variable's value, or else the path of its file. */
+function findFile(container: ContainerSpec, variable: string): string | undefined {
+  const path = readVariable(container, `${variable}_FILE`);
+  if (!path) return undefined;
+
+  const secret = container.Secrets?.find(({ File }) => [File?.Name, `/run/secrets/${File?.Name}`].includes(path));
+  const config = container.Configs?.find(({ File }) => [File?.Name, `/${File?.Name}`].includes(path));
+  return secret?.SecretName ?? config?.ConfigName ?? path;
 }

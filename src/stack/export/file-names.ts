@@ -14,12 +14,19 @@ export function fileNames(config: ComposeConfig, stack: string, ids: FileNames['
   const named = (section: 'volumes' | 'secrets' | 'configs') =>
     keys(Object.entries(config[section]).map(([key, { name }]) => [name ?? scopedName(stack, key), key]));
   const volume = named('volumes');
+
+  // An earlier version of a secret or a config must not look like the one that its key has now.
+  const versioned = (section: 'secrets' | 'configs') => {
+    const keyOf = named(section);
+    return (name: string) => ((config[section][keyOf(name)]?.name ?? name) === name ? keyOf(name) : name);
+  };
+
   return {
     ids,
     service: (name) => shortName(stack, name),
     network: keys(Object.entries(config.networks).map(([key, network]) => [networkName(stack, key, network), key])),
     volume: ({ Source = '' }) => volume(Source),
-    secret: named('secrets'),
-    config: named('configs'),
+    secret: versioned('secrets'),
+    config: versioned('configs'),
   };
 }

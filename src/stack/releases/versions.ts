@@ -25,6 +25,10 @@ export function nextVersionName(name: string, taken: readonly string[]): string 
   return taken.includes(next) ? nextVersionName(next, taken) : next;
 }
 
+/** True for an object's first name, and for each name that `nextVersionName` derives from it. */
+export const isVersionOf = (name: string, declared: string): boolean =>
+  name === declared || versionSuffix.exec(name)?.[1] === versionSuffix.exec(nextVersionName(declared, []))?.[1];
+
 /** Each guess at a secret costs 32 MB of memory, and about a tenth of a second. */
 const hashCost = { N: 2 ** 15, r: 8, p: 1, dkLen: 16, asyncTick: 8 };
 
@@ -118,7 +122,7 @@ function listVersions({ kind, declared }: Declared, { cluster, stack }: StackOnS
   const isVersion = (name: string) =>
     created
       ? created.some((one) => one.kind === kind && one.name === name && one.versionOf === declared)
-      : mounted.has(name) && versionSuffix.exec(name)?.[1] === versionSuffix.exec(nextVersionName(declared, []))?.[1];
+      : mounted.has(name) && isVersionOf(name, declared);
 
   return (cluster[kind] ?? [])
     .map(({ Spec }) => Spec.Name)

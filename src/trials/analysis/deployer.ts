@@ -20,6 +20,7 @@ export async function followDeployer(read: ReadStack, complete: CompleteStack, r
     ...(prune !== undefined && { prune }),
     loaded: withVersions(complete.loaded, versions),
     isOwnDeployment: isOwn,
+    versions,
     preparedSpecs: prepared && specsByName(prepared.specs),
     cutVariables: prepared?.cutVariables ?? [...(files.cutVariablesOf?.(opened) ?? []), ...(read.cutVariables ?? [])],
   };

@@ -274,11 +274,9 @@ describe("plan's queries to an image registry", () => {
     const request = async ({ headers }: { headers?: object }) =>
       headers ? answer : { status: 401, body: { message: 'unauthorized' } };
     const client = { transport: { request }, images: { inspect: () => Promise.reject() } } as unknown as EngineClient;
-    const registry = await queryRegistries(client, load(stack).config, cluster, async () => ({
-      registry: 'r',
-      auth: 'a',
-    }));
-    return plan(stack, cluster, { registry, withRegistryAuth });
+    const login = async () => ({ registry: 'r', auth: 'a' });
+    const registry = await queryRegistries(client, load(stack).config, cluster, withRegistryAuth ? login : undefined);
+    return plan(stack, cluster, { registry, withRegistryAuth, logins: new Map([['acme/web:1', 'r']]) });
   }
 
   it('plan predicts that a private image loses its digest without --with-registry-auth', async () => {

@@ -105,7 +105,7 @@ it('puts a reverted change before the counts, and what fails already last', () =
     rollouts: [rollout('web', [1, 1, 2], newTask(1)), { ...rollout('job', [0, 0, 1]), isJob: true }],
   });
   expect(found).toEqual([
-    'warning: A hotfix is reverted.',
+    'harm: A hotfix is reverted.',
     'warning: job: it runs again',
     'note: web: the number of running tasks changes from 1 to 2.',
     expect.stringMatching(/^warning: Already failing: web → db/),
