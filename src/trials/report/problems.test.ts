@@ -37,7 +37,7 @@ it('sorts problems by their level, and then by their kind', () => {
       effect('emptied-value', ''),
       effect('other-port', ''),
       effect('no-digest', ''),
-      { ...effect('old-build', ''), level: 'note' },
+      { ...effect('reverted-change', ''), level: 'note' },
     ],
     rollouts: [lastingOutage('cache')],
     leftData: [leftData()],
