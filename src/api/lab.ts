@@ -180,8 +180,8 @@ export type DnsHop =
       readonly tookMilliseconds?: number;
     }
   /**
-   * A lookup in the container's hosts file, which programs read before querying DNS. Reported only for Docker versions
-   * before swarm mode (TALK-3).
+   * A lookup in the container's hosts file, which programs read before querying DNS. In swarm mode it is reported
+   * only if the file has the name (TALK-3).
    */
   | {
       readonly hop: 'hosts-file';
@@ -206,7 +206,7 @@ export type DnsHop =
       readonly stale: boolean;
       /** The time at which the stale line's container ended. */
       readonly ended?: Timestamp;
-      /** The emulated Docker version, which determines how the engine resolves names: `1.9` or `1.10`. */
+      /** The emulated Docker version, which determines how the engine resolves names, such as `1.9`. */
       readonly era: string;
       readonly why: string;
     }
@@ -249,10 +249,17 @@ export interface LabDnsRequest {
   readonly type?: string;
   /** The default is `udp`, whose reply is cut off at 512 bytes. */
   readonly transport?: 'udp' | 'tcp';
+  /** True to resolve the name as the container's C library does: in /etc/hosts first, then with its search domains. */
+  readonly asProgram?: boolean;
 }
+
+/** The `server` of an answer that comes from the container's hosts file. */
+export const hostsFilePath = '/etc/hosts';
 
 export interface LabDnsResponse {
   readonly reply: DnsReply;
+  /** With `asProgram`: the reply that `dig` gets, if the hosts file or a search domain gave the program another. */
+  readonly digReply?: DnsReply;
   /** If the client has asked again over TCP: the number of records in the truncated reply. */
   readonly recordsOverUdp?: number;
   readonly trace: readonly DnsHop[];
@@ -268,6 +275,8 @@ export interface LabDnsLookup {
   readonly rcode: DnsRcode | 'silence';
   /** The answer's records, in no particular order. */
   readonly answers: readonly DnsRecord[];
+  /** Set if the hosts file answered. */
+  readonly server?: typeof hostsFilePath;
   readonly now: Timestamp;
   /**
    * The time until which the DNS answer stays the same, unless a request or fault changes it. While gossip is still
@@ -468,6 +477,13 @@ export type LabFaultRequest =
 /** An active fault. `DELETE /lab/faults/{id}` heals it. */
 export type LabFault = LabFaultRequest & { readonly id: string; readonly since: Timestamp };
 
+/** A container's address on a network, in CIDR notation. */
+export interface LabAddress {
+  readonly network: string;
+  readonly address: string;
+  readonly gateway: string;
+}
+
 /** A container on any node, listed by `GET /lab/containers` so that a user can choose the sender of a query. */
 export interface LabContainer {
   readonly id: string;
@@ -476,6 +492,8 @@ export interface LabContainer {
   readonly image: string;
   readonly state: string;
   readonly networks: readonly string[];
+  /** The addresses of a container without a service. The managers list those of tasks. */
+  readonly addresses?: readonly LabAddress[];
   /**
    * The container's start time. Set only if it publishes no port and runs an unsimulated program other than its image's
    * own.

@@ -122,8 +122,14 @@ export class LabClient {
   }
 
   /** Resolves a name as a container would, without changing any state. */
-  lookUp({ from, name, type = 'A' }: LabDnsRequest, explain = false): Promise<LabDnsLookup> {
-    const query = new URLSearchParams({ from, name, type, ...(explain && { explain: 'true' }) });
+  lookUp({ from, name, type = 'A', asProgram }: LabDnsRequest, explain = false): Promise<LabDnsLookup> {
+    const query = new URLSearchParams({
+      from,
+      name,
+      type,
+      ...(explain && { explain: 'true' }),
+      ...(asProgram && { asProgram: 'true' }),
+    });
     return this.#call({ method: 'GET', path: `/lab/dns?${query}` });
   }
 

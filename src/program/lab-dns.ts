@@ -24,7 +24,11 @@ export async function explainQuery(
     const askers = (await client.lab.containers()).filter(({ state }) => state === 'running');
     const tried = response.reply.answers.length > 0 ? [] : await tryConnections(client, model);
 
-    const directory = new Directory(model.objects, askers, tried);
+    const directory = new Directory(model.objects, askers, {
+      connections: tried,
+      era: model.era,
+      isStoreOff: model.faults.isStoreOff,
+    });
     const context = queryContextOf(findAsker(question.from, askers), { resolver: client.lab, directory });
     return formatExplanation(await explainDnsReply(question, response, context));
   } finally {

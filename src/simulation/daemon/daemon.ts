@@ -364,6 +364,8 @@ export class Daemon implements WireNode {
     // An engine keeps its events only in memory, so a restart clears them.
     this.events.restore([]);
     this.networks.configure(bridgeSettings(this.disk.files));
+    // The containers' sandboxes went with the engine, so they no longer list the addresses to detach.
+    this.wire.detachAllOn(this);
     this.containers.powerBack();
     this.agent.powerBack();
   }

@@ -141,6 +141,12 @@ export class Wire {
     if (network?.get(stripPrefixLength(address))?.container === container) network.delete(stripPrefixLength(address));
   }
 
+  /** Forgets the addresses of all containers of a node. */
+  detachAllOn(node: WireNode): void {
+    for (const network of this.#networks.values())
+      for (const [address, attached] of network) if (attached.node === node) network.delete(address);
+  }
+
   /** Returns the container with an address on one of these networks, if the node's packets reach it. */
   find(networkIDs: readonly string[], address: string, fromHostname: string): Container | undefined {
     for (const networkID of networkIDs) {

@@ -155,6 +155,15 @@ export interface LookupOptions {
   readonly network?: string;
   /** True to check /etc/hosts first, as the C library does. Applies only to engines before swarm mode. */
   readonly hosts?: boolean;
+  readonly program?: ProgramLookup | undefined;
+}
+
+/** What a program uses for a lookup, in any era. */
+export interface ProgramLookup {
+  /** The text of the container's /etc/hosts, which the user may have edited. */
+  readonly hosts: string;
+  /** The name that goes to the DNS, with its search domain if it needs one. */
+  readonly fullName: string;
 }
 
 /** The result of a sandbox's DNS lookup, ready to be encoded as a message. */
@@ -163,6 +172,7 @@ export interface Lookup {
   /** The answer records. The caller must shuffle local addresses for every reply (DISC-12). */
   readonly answers: readonly DnsRecord[];
   readonly authority: readonly DnsRecord[];
+  readonly isFromHosts?: boolean;
   /** True if an upstream server answered. */
   readonly forwarded: boolean;
   readonly authoritative?: boolean;
@@ -260,6 +270,7 @@ export interface Sandbox {
     name: string,
     type: string,
     options?: QueryOptions,
+    program?: ProgramLookup,
   ): { readonly reply: DnsReply; readonly trace: readonly DnsHop[] };
   /**
    * Like `resolve`, but without a trace, random draws or any other effect on the simulation. `question` ends in a dot.

@@ -253,16 +253,16 @@ export class DnsHost {
     const resolver: Resolver = real ? expectedResolver(real, this.#context.model, signal) : this.#context.client.lab;
     this.#askers = (await resolver.containers())
       .filter(({ state }) => state === 'running')
-      .map(({ id, name, node, networks }) => ({ id, name, node, networks }));
+      .map(({ id, name, node, networks, addresses }) => ({ id, name, node, networks, addresses }));
 
     const { status, tried } = this.#context.connections.state;
-    const connections = status === 'current' ? tried : [];
-    const directory = new Directory(
-      this.#context.model.objects,
-      this.#askers,
-      connections,
-      this.#environment.repair !== undefined,
-    );
+    const { objects, era, faults } = this.#context.model;
+    const directory = new Directory(objects, this.#askers, {
+      connections: status === 'current' ? tried : [],
+      offersRepairs: this.#environment.repair !== undefined,
+      era,
+      isStoreOff: faults.isStoreOff,
+    });
     return { resolver, signal, directory };
   }
 

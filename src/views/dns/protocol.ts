@@ -1,3 +1,4 @@
+import type { LabAddress } from '../../api';
 import type { NetworkStep } from '../../problems/fix';
 import type { ClientCache } from './model/client-cache';
 import { clientCaches } from './model/client-cache';
@@ -27,6 +28,8 @@ export interface Asker {
   readonly name: string;
   readonly node: string;
   readonly networks: readonly string[];
+  /** Set for a container without a service. */
+  readonly addresses?: readonly LabAddress[];
 }
 
 export interface Target {

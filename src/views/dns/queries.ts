@@ -18,6 +18,7 @@ import type { QueryContext, Reply } from './model/explanation';
 import { explainDnsReply, findAddressOwners } from './model/explanation';
 import { shortName } from './model/names';
 import { withPort } from './model/port';
+import { describeSource } from './model/program-answer';
 import { formatQueryInput, isAddress } from './model/query-input';
 import { traceText } from './model/trace-text';
 import type { Answer, AnswerTable, Asker, NodeAnswer, Question } from './protocol';
@@ -42,10 +43,23 @@ export interface AskOptions {
   readonly signal?: AbortSignal;
 }
 
-export const lookupToReply = ({ rcode, answers }: Pick<LabDnsLookup, 'rcode' | 'answers'>): Reply => ({
+export const lookupToReply = ({
+  rcode,
+  answers,
+  server,
+}: Pick<LabDnsLookup, 'rcode' | 'answers' | 'server'>): Reply => ({
   silent: rcode === 'silence',
   rcode: rcode === 'silence' ? 'SERVFAIL' : rcode,
   answers,
+  server,
+});
+
+/** Builds the request for what a program in a container gets. */
+export const requestOf = (from: string, { name, type }: Pick<Question, 'name' | 'type'>) => ({
+  from,
+  name: questionName(name, type),
+  type,
+  asProgram: true,
 });
 
 export function queryContextOf(asker: Asker, { resolver, directory }: AskOptions): QueryContext {
@@ -76,7 +90,7 @@ export async function askDns(
 ): Promise<AnswerWithReplies> {
   const { resolver } = options;
   const view = queryContextOf(asker, options);
-  const request = { from: question.from, name: questionName(question.name, question.type), type: question.type };
+  const request = requestOf(question.from, question);
   const key = cacheKey(question.cache, request);
   const before = parseTimestamp((await resolver.clock()).now);
   const kept = caches.get(key, before);
@@ -112,7 +126,7 @@ export async function askDns(
     answeredAt: Date.now(),
     finding,
     expectedOn: resolver.real,
-    text: isOpen ? '' : showAsDig(question, first.reply, parseTimestamp(now)),
+    text: isOpen ? '' : showAsDig(question, first.digReply ?? first.reply, parseTimestamp(now)),
     trace: traceText(first.trace, t),
     outcome: isOpen ? t('unknown') : dnsOutcome(first.reply),
     distribution: question.times > 1 ? countDnsReplies(replies) : undefined,
@@ -151,9 +165,8 @@ async function fromCache(
   now: Micros,
   view: QueryContext,
 ): Promise<AnswerWithReplies> {
-  const { from, name, type } = question;
   const asker = view.asker.name;
-  const truth = lookupToReply(await resolver.lookUp({ from, name: questionName(name, type), type }));
+  const truth = lookupToReply(await resolver.lookUp(requestOf(question.from, question)));
   const present = await textWithOwners(truth, view);
   const stale = answerText(truth) !== answerText(kept.reply);
   const finding = await explainDnsReply(question, kept, view);
@@ -165,7 +178,7 @@ async function fromCache(
     asker,
     answeredAt: Date.now(),
     finding: { ...finding, isGood: finding.isGood && !stale, ...(stale && { causes: [] }) },
-    text: showAsDig(question, kept.reply, kept.at),
+    text: describeSource(question.name, kept.reply, view.directory) ? '' : showAsDig(question, kept.reply, kept.at),
     trace: [
       { title: t('The answer comes from the client’s own DNS cache'), detail, outcome: stale ? 'miss' : 'hit', place },
       {
@@ -215,9 +228,8 @@ async function askEach(
   options: AskOptions,
 ): Promise<AnswerTable> {
   const { resolver, signal } = options;
-  const { name, type } = question;
   const ask = ({ id }: Asker) =>
-    resolver.resolve({ from: id, name: questionName(name, type), type }).catch((error: unknown) => {
+    resolver.resolve(requestOf(id, question)).catch((error: unknown) => {
       // The container has ended since it was listed.
       if (error instanceof EngineApiError && error.status === 404) return undefined;
       throw error;

@@ -5,13 +5,12 @@ import { formatDateTime } from '../model/age';
 import { t } from '../model/l10n';
 import { answerText } from './model/answer-table';
 import { ClientCaches, cacheKey } from './model/client-cache';
-import { questionName } from './model/dig';
 import type { QueryContext } from './model/explanation';
 import { explainDnsReply } from './model/explanation';
 import { finalTargets, targetsMissingFrom } from './model/targets';
 import type { Explanation, Question, Target, WatchLine } from './protocol';
 import type { Resolver } from './queries';
-import { lookupToReply, textWithOwners } from './queries';
+import { lookupToReply, requestOf, textWithOwners } from './queries';
 
 /** Polling delays in wall milliseconds: short after a change, then longer while gossip is pending. */
 const delays = { debounce: 60, fastest: 200, slowest: 5_000, atMost: 2 ** 30 } as const;
@@ -123,7 +122,7 @@ export class NameWatch {
 
   /** Polls and logs the answer. Returns the delay until the next poll, if one is needed. */
   async #pollOnce(): Promise<number | undefined> {
-    const { name, type, cache } = this.question;
+    const { cache } = this.question;
     const look = await this.#options.findAsker();
     if (!look) {
       this.#addLine(
@@ -134,7 +133,7 @@ export class NameWatch {
       return undefined;
     }
     const { resolver, view } = look;
-    const request = { from: view.asker.id, name: questionName(name, type), type };
+    const request = requestOf(view.asker.id, this.question);
     const found = await resolver.lookUp(request, true);
     const clock = await resolver.clock();
     const now = parseTimestamp(found.now);

@@ -1,6 +1,8 @@
 import { isEqual } from 'es-toolkit/predicate';
 import type { LabClock } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
+import type { Era } from '../../simulation/network/eras/era';
+import { eraOfRelease } from '../../simulation/network/eras/era';
 import { AssumedImages } from './assumed-images';
 import type { Change } from './cluster-state';
 import { ClusterState, isEmpty, noChange } from './cluster-state';
@@ -49,6 +51,7 @@ export class ClusterModel {
   #failure = '';
   #swarm = 'inactive';
   #name = '';
+  #release = '';
   readonly #time = new SwarmTime();
   #stale = new StaleSet();
   readonly #timer = new RefreshTimer(() => void this.#refresh().catch(() => {}));
@@ -135,6 +138,11 @@ export class ClusterModel {
 
   get nodeName(): string {
     return this.#name;
+  }
+
+  /** Returns the era of the displayed swarm, which may differ from the setting. A real swarm has today's. */
+  get era(): Era {
+    return this.simulated ? eraOfRelease(this.#release) : '1.12';
   }
 
   get simulated(): boolean {
@@ -415,6 +423,7 @@ export class ClusterModel {
       if (!info) return this.#showAllOff(abort);
       if (abort.signal.aborted) return;
       this.#name = info.Name;
+      this.#release = info.ServerVersion;
       this.#time.takeSystemTime(String(info.SystemTime));
       this.#swarm = swarmStateOf(info.Swarm, !this.simulated && this.objects.nodes.size > 0);
       // Without a leader, the requests below fail or wait.

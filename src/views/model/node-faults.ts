@@ -15,6 +15,7 @@ export interface NodeFault {
  */
 export class NodeFaults {
   #byName: ReadonlyMap<string, NodeFault> = new Map();
+  #isStoreOff = false;
   #turn = 0;
 
   constructor(
@@ -28,6 +29,11 @@ export class NodeFaults {
 
   get isEmpty(): boolean {
     return this.#byName.size === 0;
+  }
+
+  /** Returns true while the key-value store of an old era is stopped. */
+  get isStoreOff(): boolean {
+    return this.#isStoreOff;
   }
 
   /** Keeps the last faults if the simulation doesn't answer. */
@@ -44,15 +50,18 @@ export class NodeFaults {
       const text = power === 'off' ? offText : cut.get(Hostname);
       if (text !== undefined) byName.set(renamed, { text, isOff: power === 'off' });
     }
-    if (isEqual(byName, this.#byName)) return;
+    const isStoreOff = faults.some(({ kind }) => kind === 'key-value store down');
+    if (isEqual(byName, this.#byName) && isStoreOff === this.#isStoreOff) return;
 
     this.#byName = byName;
+    this.#isStoreOff = isStoreOff;
     this.onChange();
   }
 
   clear(): void {
     this.#turn++;
     this.#byName = new Map();
+    this.#isStoreOff = false;
   }
 }
 

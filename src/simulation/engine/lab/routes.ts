@@ -1,8 +1,17 @@
-import type { LabAddNode, LabContainer, LabDnsLookup, LabDnsRequest, LabImage, LabNode } from '../../../api';
-import { vxlanPort } from '../../../api';
+import type {
+  LabAddNode,
+  LabAddress,
+  LabContainer,
+  LabDnsLookup,
+  LabDnsRequest,
+  LabImage,
+  LabNode,
+} from '../../../api';
+import { hostsFilePath, vxlanPort } from '../../../api';
 import { bootMark, notesFile, vagrantNameFile } from '../../../formats/paths';
 import { parseReference } from '../../../formats/reference';
 import { doesUnknownWork, isAboutToExit, isStarting } from '../../daemon/containers/processes/unknown-work';
+import type { SandboxEndpoint } from '../../network/libnetwork';
 import { timestamp } from '../../runtime';
 import { uncheckedIn } from '../../runtime/unchecked';
 import type { StoredTask } from '../../swarm/objects';
@@ -25,6 +34,7 @@ import { sendLabHttpRequest } from './http';
 import { machineFileRoutes } from './machine-files';
 import { processRoutes } from './machine-processes';
 import { packetRoute } from './packets';
+import { planProgramLookup, withFinalDot } from './program-lookup';
 import { remoteCommandRoutes } from './remote-commands';
 import { resolverRoutes } from './resolvers';
 import { storedListRoutes } from './stored-lists';
@@ -150,32 +160,47 @@ function power({ engine, params, json }: RouteContext<NodeEngine>) {
 }
 
 function dns({ engine, json }: RouteContext<NodeEngine>) {
-  const { from, name, type, transport } = json<LabDnsRequest>();
+  const { from, name, type = 'A', transport, asProgram } = json<LabDnsRequest>();
   if (typeof from !== 'string' || typeof name !== 'string') throw new EngineError(400, 'from and name are required');
   const asker = findContainer(engine.cluster, from);
   const sandbox = asker?.container.sandbox;
   if (!sandbox) throw new EngineError(404, `No such container: ${from}`);
+
+  const options = { transport: transport === 'tcp' ? 'tcp' : 'udp' } as const;
+  const program = asProgram === true ? planProgramLookup(asker.container, name, type) : undefined;
   // The trace is built lazily, when it is read.
-  const { reply, trace } = sandbox.ask(name, type ?? 'A', { transport: transport === 'tcp' ? 'tcp' : 'udp' });
-  return ok({ reply, trace, ...troublesField(nameTroubles(asker, name, reply.answers.length > 0)) });
+  const { reply, trace } = sandbox.ask(name, type, options, program);
+  const isFromHosts = reply.server === hostsFilePath;
+
+  return ok({
+    reply,
+    trace,
+    ...(program &&
+      (isFromHosts || program.fullName !== name) && { digReply: sandbox.resolve(name, type, options).reply }),
+    ...(!isFromHosts && troublesField(nameTroubles(asker, name, reply.answers.length > 0))),
+  });
 }
 
 function lookUp({ engine, query }: RouteContext<NodeEngine>) {
   const from = query.get('from');
-  // The resolver expects names with a trailing dot.
-  const name = query.get('name')?.replace(/\.?$/, '.');
-  if (!from || name === undefined) throw new EngineError(400, 'from and name are required');
+  const name = query.get('name');
+  const type = query.get('type') ?? 'A';
+  if (!from || name === null) throw new EngineError(400, 'from and name are required');
   const asker = findContainer(engine.cluster, from);
   const sandbox = asker?.container.sandbox;
   if (!sandbox) throw new EngineError(404, `No such container: ${from}`);
-  const { rcode, answers } = sandbox.lookup(name, query.get('type') ?? 'A', { hosts: true });
+
+  const program = query.get('asProgram') === 'true' ? planProgramLookup(asker.container, name, type) : undefined;
+  const { rcode, answers, isFromHosts } = sandbox.lookup(withFinalDot(name), type, { hosts: true, program });
+  const isExplained = query.get('explain') === 'true' && !isFromHosts;
   const steadyUntil = sandbox.steadyUntil();
   return ok({
     rcode,
     answers,
+    ...(isFromHosts && { server: hostsFilePath }),
     now: engine.cluster.sim.timestamp,
     ...(Number.isFinite(steadyUntil) && { steadyUntil: timestamp(steadyUntil) }),
-    ...(query.get('explain') === 'true' && troublesField(nameTroubles(asker, query.get('name')!, answers.length > 0))),
+    ...(isExplained && troublesField(nameTroubles(asker, name, answers.length > 0))),
   } satisfies LabDnsLookup);
 }
 
@@ -190,12 +215,27 @@ function* containers(engine: NodeEngine): Iterable<LabContainer> {
         image: container.config.Image ?? '',
         state: container.status,
         networks: container.sandbox?.endpoints.map((endpoint) => endpoint.networkName) ?? [],
+        ...(!container.task && { addresses: container.sandbox?.endpoints.flatMap(listAddresses) ?? [] }),
         ...(doesUnknownWork(container) && { unknownSince: timestamp(container.startedAt) }),
         ...(isStarting(container, engine.cluster.sim.now) && { isStarting: true }),
         ...(isAboutToExit(container) && { isPassing: true }),
       };
     }
   }
+}
+
+function listAddresses({
+  networkName: network,
+  address,
+  gateway,
+  address6,
+  gateway6 = '',
+}: SandboxEndpoint): LabAddress[] {
+  const both = [
+    { network, address, gateway },
+    { network, address: address6 ?? '', gateway: gateway6 },
+  ];
+  return both.filter((one) => one.address !== '');
 }
 
 /** Explains the scheduler's decision for a task, or why the task hasn't reached the scheduler. */

@@ -4,6 +4,7 @@ import { splitHostPort } from '../../../formats/host-port';
 import { raftLogFile } from '../../../formats/paths';
 import type { Daemon } from '../../daemon';
 import type { Era } from '../../network';
+import { oldReleases } from '../../network/eras/era';
 import type { LocalNetwork, NetworkController } from '../../network/libnetwork';
 import type { Random } from '../../runtime';
 import { lostQuorum, UncommittedError } from '../../swarm/raft';
@@ -244,6 +245,11 @@ export class NodeEngine {
   /** The Docker era, which decides how containers find each other (TALK-3 … TALK-5). */
   get era(): Era {
     return this.cluster.fabric.old?.era ?? '1.12';
+  }
+
+  /** The version that the engine reports. In an old era, it still speaks the API of its profile. */
+  get release(): string {
+    return this.era === '1.12' ? this.profile.engineVersion : oldReleases[this.era];
   }
 
   get localState(): LocalNodeState {

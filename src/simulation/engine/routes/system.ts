@@ -26,7 +26,7 @@ export const systemRoutes: readonly NodeRoute[] = [
   reads('GET', '/version', ({ engine }) =>
     ok(
       systemVersion(
-        engine.profile,
+        { ...engine.profile, engineVersion: engine.release },
         engine.cluster.config.kernelVersion,
         engine.machine.architecture,
         engineSettings(engine.daemon.disk.files).isExperimental,

@@ -185,7 +185,7 @@ export function systemInfo(engine: NodeEngine, version: ApiVersion): SystemInfo 
     Name: engine.hostname,
     Labels: [...new Set([...Object.entries(machine.labels).map(([name, value]) => `${name}=${value}`), ...labels])],
     ExperimentalBuild: isExperimental,
-    ServerVersion: profile.engineVersion,
+    ServerVersion: engine.release,
     Runtimes: {
       'io.containerd.runc.v2': runtime,
       ...(old ? { 'io.containerd.runtime.v1.linux': { path: 'runc' } } : {}),

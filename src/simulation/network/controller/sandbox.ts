@@ -11,6 +11,7 @@ import type {
   Lookup,
   LookupOptions,
   NewEndpoint,
+  ProgramLookup,
   QueryOptions,
   Sandbox,
   SandboxEndpoint,
@@ -321,13 +322,18 @@ export class ContainerSandbox implements Sandbox {
     this.#updateGateway();
   }
 
-  ask(name: string, type: string, options?: QueryOptions): { reply: DnsReply; trace: readonly DnsHop[] } {
+  ask(
+    name: string,
+    type: string,
+    options?: QueryOptions,
+    program?: ProgramLookup,
+  ): { reply: DnsReply; trace: readonly DnsHop[] } {
     const { old, node } = this.#host.surroundings;
-    const usual = () => this.resolve(name, type, options);
-    if (!old) return usual();
+    const usual = () => this.resolve(program?.fullName ?? name, type, options);
+    if (!old && !program) return usual();
     const from = {
       old,
-      file: this.#hostsView(),
+      file: this.#hostsView(program),
       networks: this.networks.filter(({ scope }) => scope === 'global'),
       container: this.containerName,
       node: this.#host.nodeNumber,
@@ -341,16 +347,18 @@ export class ContainerSandbox implements Sandbox {
   }
 
   lookup(question: string, type: string, options: LookupOptions = {}): Lookup {
-    const { network, transport = 'udp', edns = false, hosts = false } = options;
+    const { network, transport = 'udp', edns = false, hosts = false, program } = options;
     const { old } = this.#host.surroundings;
-    const listed = old && hosts ? hostsRecord(this.#hostsView(), question, type) : undefined;
-    if (listed) return { rcode: 'NOERROR', answers: [listed], authority: [], forwarded: false, took: 0 };
+    const listed = program || (old && hosts) ? hostsRecord(this.#hostsView(program), question, type) : undefined;
+    if (listed)
+      return { rcode: 'NOERROR', answers: [listed], authority: [], forwarded: false, took: 0, isFromHosts: true };
     const context = this.#context();
     const own =
       network === undefined
         ? context.quiet
         : { ...context.quiet, networks: context.networks.filter((candidate) => candidate.name === network) };
-    return lookup(own, question, type, { transport, ...(edns && { ednsSize: 0 }) });
+    const asked = program ? program.fullName.replace(/\.?$/, '.') : question;
+    return lookup(own, asked, type, { transport, ...(edns && { ednsSize: 0 }) });
   }
 
   steadyUntil(): Micros {
@@ -396,9 +404,9 @@ export class ContainerSandbox implements Sandbox {
     );
   }
 
-  #hostsView(): HostsView {
+  #hostsView(program: ProgramLookup | undefined): HostsView {
     const neighbours = this.#host.surroundings.old?.era === '1.9' ? this.#neighbours() : [];
-    return { text: this.hosts(), neighbours };
+    return { text: program?.hosts ?? this.hosts(), neighbours };
   }
 
   /** Returns the hosts lines that Docker 1.9 writes for other containers (TALK-3). */

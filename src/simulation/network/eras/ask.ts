@@ -1,4 +1,5 @@
 import type { DnsHop, DnsRecord, DnsReply } from '../../../api';
+import { hostsFilePath } from '../../../api';
 import { timestamp } from '../../runtime';
 import type { LocalNetwork } from '../libnetwork';
 import type { NeighbourLine } from './hosts-lines';
@@ -11,9 +12,10 @@ export interface HostsView {
   readonly neighbours: readonly NeighbourLine[];
 }
 
-/** The context of a name lookup on an engine before swarm mode. */
+/** The context of a name lookup that begins in the hosts file. */
 export interface LegacyQueryContext {
-  readonly old: LegacyDiscovery;
+  /** Undefined in swarm mode. */
+  readonly old: LegacyDiscovery | undefined;
   readonly file: HostsView;
   /** The container's multi-host networks. */
   readonly networks: readonly LocalNetwork[];
@@ -30,7 +32,7 @@ type TracedReply = { readonly reply: DnsReply; readonly trace: readonly DnsHop[]
  */
 export function hostsRecord(file: HostsView, name: string, type: string): DnsRecord | undefined {
   const line = findHostsLine(file.text, name);
-  const data = line?.text.split(/\s+/)[0] ?? '';
+  const data = line?.text.trim().split(/\s+/)[0] ?? '';
   if (!line || type !== (data.includes(':') ? 'AAAA' : 'A')) return undefined;
   return { name: name.endsWith('.') ? name : `${name}.`, type, ttl: 0, data };
 }
@@ -54,22 +56,24 @@ export function resolveHostsFirst(
     const trace: DnsHop[] = [
       { hop: 'ask', container: from.container, node, name, type },
       hosts,
-      ...networks.map((matching) => storeHop(from, node, matching, name)),
+      ...networks.flatMap((matching) => storeHops(from, node, matching, name)),
       { hop: 'answer', rcode: 'NOERROR', addresses: [record.data] },
     ];
     return { reply: fileReply(record), trace };
   }
   const { reply, trace } = usual();
+  if (!from.old) return { reply, trace };
+
   const [asked, ...others] = trace;
   // In Docker 1.9 the DNS trace has no steps for networks, so the steps for the key-value store come first. In 1.10,
   // each comes after the step for its network.
-  const first = from.old.era === '1.9' ? from.networks.map((network) => storeHop(from, node, network, name)) : [];
+  const first = from.old.era === '1.9' ? from.networks.flatMap((network) => storeHops(from, node, network, name)) : [];
   return { reply, trace: [asked!, hosts, ...first, ...others.flatMap((hop) => withStore(from, node, hop))] };
 }
 
 function withStore(from: LegacyQueryContext, node: string, hop: DnsHop): DnsHop[] {
   const network = hop.hop === 'network' ? from.networks.find((candidate) => candidate.name === hop.network) : undefined;
-  return network && hop.hop === 'network' ? [hop, storeHop(from, node, network, hop.name)] : [hop];
+  return network && hop.hop === 'network' ? [hop, ...storeHops(from, node, network, hop.name)] : [hop];
 }
 
 /** Wraps a hosts-file record in a DNS reply, so that all answers have the same shape. */
@@ -83,7 +87,7 @@ function fileReply(record: DnsRecord): DnsReply {
     answers: [record],
     authority: [],
     size: 0,
-    server: '/etc/hosts',
+    server: hostsFilePath,
   };
 }
 
@@ -95,10 +99,10 @@ function neighbour(file: HostsView, name: string): NeighbourLine | undefined {
 function hostsHop(from: LegacyQueryContext, name: string, hit: boolean): DnsHop {
   const { old, file, nodeName } = from;
   const line = findHostsLine(file.text, name);
-  const base = { hop: 'hosts-file', name, hit, stale: false, era: old.era } as const;
+  const base = { hop: 'hosts-file', name, hit, stale: false, era: old?.era ?? '1.12' } as const;
   if (!line) {
     const why =
-      old.era === '1.9'
+      old?.era === '1.9'
         ? 'no line has the name: the engine writes one for each container on the networks of this one, and there is no embedded DNS to ask instead'
         : 'no line has the name: since 1.10 the file holds only own names and links of the default bridge';
     return { ...base, why };
@@ -109,7 +113,7 @@ function hostsHop(from: LegacyQueryContext, name: string, hit: boolean): DnsHop 
   if (!about) return { ...shown, why: 'a line of the container itself: its own name, a link, or --add-host' };
   const learnedFrom = nodeName(about.entry.owner);
   const since = timestamp(about.entry.head.at);
-  const stale = old.stale(about.entry.key);
+  const stale = old?.stale(about.entry.key);
   if (!stale) {
     const why = `written when ${nameOf(about)} joined ${about.network.name} on ${learnedFrom}`;
     return { ...shown, since, learnedFrom, container: nameOf(about), network: about.network.name, why };
@@ -131,7 +135,9 @@ function nameOf({ entry }: NeighbourLine): string {
   return entry.head.record?.name ?? '';
 }
 
-function storeHop(from: LegacyQueryContext, node: string, network: LocalNetwork, name: string): DnsHop {
+function storeHops(from: LegacyQueryContext, node: string, network: LocalNetwork, name: string): DnsHop[] {
+  if (!from.old) return [];
+
   const { store } = from.old;
   const host = nameIn(network, name);
   const status = store.status(network.id, host);
@@ -152,7 +158,7 @@ function storeHop(from: LegacyQueryContext, node: string, network: LocalNetwork,
     reachable,
     stored: status.found,
   } as const;
-  return { ...base, ...(waiting && { waiting }), why: explainStoreState(base, waiting, node) };
+  return [{ ...base, ...(waiting && { waiting }), why: explainStoreState(base, waiting, node) }];
 }
 
 function explainStoreState(

@@ -30,7 +30,7 @@ export function findHostsLine(
 ): { readonly number: number; readonly text: string } | undefined {
   const wanted = name.toLowerCase().replace(/\.$/, '');
   for (const [index, line] of text.split('\n').entries()) {
-    const [, ...names] = line.split(/\s+/);
+    const [, ...names] = line.replace(/#.*/, '').trim().split(/\s+/);
     if (names.some((candidate) => candidate.toLowerCase() === wanted)) return { number: index + 1, text: line };
   }
   return undefined;

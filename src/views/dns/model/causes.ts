@@ -16,6 +16,7 @@ import type { UnreachedName } from './join-fix';
 import { proposeJoin } from './join-fix';
 import { describeOutcome, findMapCause } from './map-cause';
 import { shortName } from './names';
+import { storeOffText } from './program-answer';
 
 const same = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
 const stackOf = (service: Service | undefined): string => service?.Spec.Labels?.[stackLabel] ?? '';
@@ -35,6 +36,26 @@ export function unknownNameCause(name: string, asker: Asker, directory: Director
   const inSpecs = explainFromSpecs(name, asker, directory);
   const onMap = inSpecs?.isNote ? undefined : findMapCause({ name }, asker, directory);
   return onMap ? { ...inSpecs, ...onMap } : inSpecs;
+}
+
+/** Explains a name that nothing in the cluster resembles. */
+export function unusedNameCause(outcome: string, asker: Asker, { era, isStoreOff }: Directory): Cause {
+  const isAnswered = outcome === 'NXDOMAIN' || outcome === 'NODATA';
+  const outside = isAnswered ? undefined : t('The DNS servers outside the swarm didn’t answer either.');
+  if (era === '1.12') return { text: t('No service, alias or container has this name.'), advice: outside };
+
+  const text =
+    era === '1.9'
+      ? t(
+          'The file /etc/hosts of {0} lacks this name. Docker 1.9 lists only running containers, without aliases.',
+          asker.name,
+        )
+      : t(
+          'The node {0} knows no running container with this name or alias on the networks of {1}.',
+          asker.node,
+          asker.name,
+        );
+  return { text, brief: t('unknown name'), advice: isStoreOff ? storeOffText() : outside };
 }
 
 /** A container on the host's network can't join another one, so the usual advice is of no use. */
@@ -252,23 +273,43 @@ function noSharedNetwork(unreached: UnreachedName, directory: Directory): Cause 
 function whyContainerUnknown(container: Asker, asker: Asker, directory: Directory): Cause {
   const [there, here] = [directory.networksOf(container), directory.networksOf(asker)];
   const name = shortName(container.name);
-  if (there.some((network) => here.includes(network)))
+  const common = there.filter((network) => here.includes(network));
+  if (common.some((network) => directory.isShared(network, container, asker)))
+    return unannouncedContainerCause(container, asker, directory);
+  if (common.length > 0)
     return {
-      text: t(
-        'The container {0} runs on {1}, but {2} has no DNS record of this container.',
-        name,
-        container.node,
-        asker.node,
-      ),
+      text: t('{0} runs on {1}, and each node has its own network {2}.', name, container.node, common[0]!),
+      brief: t('no shared network'),
+      advice: t('Only an overlay network spans several nodes.'),
     };
 
   const onHost = hostNetworkCause(name, container.networks.includes('host'), asker, directory);
   return (
     onHost ?? {
       text: noSharedNetworkText(name, there, shortName(asker.name), here),
+      brief: t('no shared network'),
       advice: t('Put both containers on a network that you have created. The default bridge doesn’t resolve names.'),
     }
   );
+}
+
+function unannouncedContainerCause(container: Asker, { node }: Asker, { era, isStoreOff }: Directory): Cause {
+  const name = shortName(container.name);
+  if (era === '1.12')
+    return {
+      text: t(
+        'The container {0} runs on {1}, but {2} has no DNS record of this container.',
+        name,
+        container.node,
+        node,
+      ),
+    };
+
+  return {
+    text: t('The container {0} runs on {1}, but {2} hasn’t learned its name.', name, container.node, node),
+    brief: t('key-value store'),
+    advice: isStoreOff ? storeOffText() : t('Nodes share names through the key-value store, so both have to reach it.'),
+  };
 }
 
 function noSharedNetworkText(name: string, there: readonly string[], asker: string, here: readonly string[]): string {

@@ -2,6 +2,7 @@ import ipaddr from 'ipaddr.js';
 import type { NetworkResource, Service, Task } from '../../../api';
 import { isTerminal } from '../../../api';
 import { addressRecordType, stripPrefixLength } from '../../../simulation/network/address';
+import type { Era } from '../../../simulation/network/eras/era';
 import type { TriedConnection } from '../../../trials/connections/connection';
 import type { ClusterState } from '../../model/cluster-state';
 import { t } from '../../model/l10n';
@@ -22,17 +23,32 @@ export interface Owner {
 
 export const isRunning = (task: Task): boolean => task.DesiredState === 'running' && task.Status.State === 'running';
 
+/** What the panel knows besides the swarm's objects and containers. */
+interface Surroundings {
+  /** The map's results, if they are current. */
+  readonly connections?: readonly TriedConnection[];
+  readonly offersRepairs?: boolean;
+  readonly era?: Era;
+  readonly isStoreOff?: boolean;
+}
+
 export class Directory {
   readonly services: readonly Service[];
+  readonly connections: readonly TriedConnection[];
+  readonly offersRepairs: boolean;
+  readonly era: Era;
+  readonly isStoreOff: boolean;
 
   constructor(
     readonly state: ClusterState,
     readonly askers: readonly Asker[],
-    /** The map's results, if they are current. */
-    readonly connections: readonly TriedConnection[] = [],
-    readonly offersRepairs = false,
+    { connections = [], offersRepairs = false, era = '1.12', isStoreOff = false }: Surroundings = {},
   ) {
     this.services = state.services.values();
+    this.connections = connections;
+    this.offersRepairs = offersRepairs;
+    this.era = era;
+    this.isStoreOff = isStoreOff;
   }
 
   network(idOrName = ''): NetworkResource | undefined {
@@ -51,6 +67,21 @@ export class Directory {
   /** Returns the networks in which a container resolves names. */
   networksOf({ networks }: Asker): string[] {
     return networks.filter((name) => hasNames(this.network(name) ?? { Name: name }));
+  }
+
+  /** Returns true if both containers are on this network. Bridges on two nodes have only their name in common. */
+  isShared(network: string, one: Asker, other: Asker): boolean {
+    if (!one.networks.includes(network) || !other.networks.includes(network)) return false;
+    return one.node === other.node || this.network(network)?.Driver === 'overlay';
+  }
+
+  /** Finds the container without a service that has an address on a network of `asker`. */
+  containerAt(wanted: string, asker: Asker): Asker | undefined {
+    return this.askers.find((container) =>
+      container.addresses?.some(
+        ({ network, address }) => stripPrefixLength(address) === wanted && this.isShared(network, container, asker),
+      ),
+    );
   }
 
   /** Returns a container's service. A task's container has the task's ID at the end of its name. */
@@ -125,11 +156,7 @@ export class Directory {
 
   /** Finds the network whose subnet has an address. `among` limits the search to the networks with these names. */
   networkWith(address: string, among?: readonly string[]): NetworkResource | undefined {
-    const isIn = ({ Subnet = '' }) =>
-      ipaddr.isValid(address) &&
-      ipaddr.isValidCIDR(Subnet) &&
-      addressRecordType(Subnet) === addressRecordType(address) &&
-      ipaddr.parse(address).match(ipaddr.parseCIDR(Subnet));
+    const isIn = ({ Subnet = '' }) => isInSubnet(address, Subnet);
 
     return this.state.networks
       .values()
@@ -138,6 +165,8 @@ export class Directory {
 
   /** Describes an address that belongs to no service or container. */
   placeOf(address: string): string {
+    if (ipaddr.isValid(address) && ipaddr.parse(address).range() === 'loopback') return t('the container itself');
+
     const node = this.state.nodes.values().find(({ Status }) => Status.Addr === address);
     if (node) return t('the node {0}', hostname(node));
     const network = this.networkWith(address);
@@ -153,6 +182,16 @@ export class Directory {
       : { ...place, kind: 'task', owner: name };
   }
 }
+
+const isInSubnet = (address: string, subnet: string): boolean =>
+  ipaddr.isValid(address) &&
+  ipaddr.isValidCIDR(subnet) &&
+  addressRecordType(subnet) === addressRecordType(address) &&
+  ipaddr.parse(address).match(ipaddr.parseCIDR(subnet));
+
+/** Returns true if only a neighbour of this container can have the address. */
+export const isNeighbourAddress = (wanted: string, { addresses = [] }: Asker): boolean =>
+  addresses.some(({ address, gateway }) => isInSubnet(wanted, address) && wanted !== stripPrefixLength(gateway));
 
 function hasNames({ Name, Ingress }: { readonly Name: string; readonly Ingress?: boolean }): boolean {
   return !Ingress && !['bridge', 'host', 'none', 'docker_gwbridge'].includes(Name);

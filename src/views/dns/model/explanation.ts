@@ -3,16 +3,18 @@ import type { DnsReply, LabDnsResponse, Service } from '../../../api';
 import { t } from '../../model/l10n';
 import { byName } from '../../model/rows/rows';
 import type { Asker, Cause, Explanation, Question, Target } from '../protocol';
-import { missingGossipCause, noRunningTaskCause, troubleCauses, unknownNameCause } from './causes';
+import { missingGossipCause, noRunningTaskCause, troubleCauses, unknownNameCause, unusedNameCause } from './causes';
 import { questionName } from './dig';
 import type { Directory } from './directory';
+import { isNeighbourAddress } from './directory';
 import { dnsOutcome } from './distribution';
 import { describeLack, findLack } from './lacking-tasks';
 import { shortName } from './names';
 import { markOldVip, oldVipCause } from './old-vip';
+import { describeSource, isFromHostsFile, staleAddressCause } from './program-answer';
 import { isAddress } from './query-input';
 
-export type Reply = Pick<DnsReply, 'silent' | 'rcode' | 'answers'> & Partial<Pick<DnsReply, 'flags'>>;
+export type Reply = Pick<DnsReply, 'silent' | 'rcode' | 'answers'> & Partial<Pick<DnsReply, 'flags' | 'server'>>;
 
 /** The container that sends a DNS query, and the cluster data that explains the reply. */
 export interface QueryContext {
@@ -41,11 +43,12 @@ export async function explainDnsReply(
       ? await reverse(name, data, view)
       : data.length === 0
         ? await failure(question, dnsOutcome(reply), view, isExplained)
-        : await success(question, data, view, reply.flags?.tc !== true);
+        : await success(question, reply, view);
   const lacks = part.lack ? [describeLack(part.lack, view.asker, isExplained)] : [];
-  const causes = [...lacks, ...known, ...part.causes, ...describeTruncation(reply, recordsOverUdp)];
-  const hasGone = part.targets.flatMap((target) => target.behind ?? target).some(({ kind }) => kind === 'gone');
-  const isGood = data.length > 0 && !hasGone && causes.every(({ isNote }) => isNote);
+  const gone = part.targets.flatMap((target) => target.behind ?? target).find(({ kind }) => kind === 'gone');
+  const stale = gone && type !== 'PTR' && !isExplained ? [staleAddressCause(gone, reply, view.directory)] : [];
+  const causes = [...lacks, ...known, ...stale, ...part.causes, ...describeTruncation(reply, recordsOverUdp)];
+  const isGood = data.length > 0 && !gone && causes.every(({ isNote }) => isNote);
 
   // A long list pushes the notes out of view.
   const sentence =
@@ -58,7 +61,7 @@ function describeTruncation({ flags }: Reply, recordsOverUdp: number | undefined
 
   const retry = {
     text: t('A client that doesn’t ask again over TCP sees only {0} of the records.', recordsOverUdp),
-    advice: t('Examples are BusyBox’s nslookup, and the programs of Alpine before 3.18.'),
+    advice: t('Examples are drill without -t, BusyBox’s nslookup, and the programs of Alpine before 3.18.'),
     isNote: true,
   };
   const limit = { text: t('Even the answer over TCP is cut off, so the name has more records.'), isNote: true };
@@ -67,38 +70,42 @@ function describeTruncation({ flags }: Reply, recordsOverUdp: number | undefined
 
 type Part = Pick<Explanation, 'sentence' | 'targets' | 'causes' | 'lack'>;
 
-/** Finds the owners of addresses. Managers list only tasks, so other containers need a reverse lookup. */
+/** Finds the owners of addresses. A reverse lookup names those that the lists lack. */
 export async function findAddressOwners(
   addresses: readonly string[],
   { asker, directory, lookUp }: QueryContext,
 ): Promise<Target[]> {
   const owners = directory.owners(addresses, asker.networks);
   const targets = addresses.map(async (address): Promise<Target> => {
+    const container = directory.containerAt(address, asker);
+    if (container) return { address, kind: 'container', owner: container.name, node: container.node };
+
     const listed = owners.get(address);
     if (listed && listed.target.kind !== 'gone' && asker.networks.includes(listed.network)) return listed.target;
     const [pointer = ''] = await lookUp(questionName(address, 'PTR'), 'PTR');
     const network = asker.networks.find((candidate) => pointer.endsWith(`.${candidate}.`));
     if (network === undefined) return listed?.target ?? { address, kind: 'unknown', owner: directory.placeOf(address) };
     const name = pointer.slice(0, -network.length - 2);
-    const node = directory.askers.find((candidate) => candidate.name === name)?.node;
+    const node = directory.askers.find((candidate) => candidate.name === name && !candidate.addresses)?.node;
     if (node === undefined) return listed?.target ?? { address, kind: 'gone', owner: t('{0}, gone', shortName(name)) };
-    return { address, kind: name === shortName(name) ? 'container' : 'task', owner: shortName(name), node };
+    return { address, kind: 'task', owner: shortName(name), node };
   });
   return (await Promise.all(targets)).sort((a, b) => byName(a.owner, b.owner) || byName(a.address, b.address));
 }
 
 async function success(
   { name, type }: Pick<Question, 'name' | 'type'>,
-  data: readonly string[],
+  reply: Reply,
   view: QueryContext,
-  isWhole: boolean,
 ): Promise<Part> {
   const { asker, directory } = view;
+  const data = reply.answers.map((record) => record.data);
+  const mayBeVip = directory.era === '1.12' && !isFromHostsFile(reply);
   const targets: Target[] = [];
   const causes: Cause[] = [];
   const unserved: Service[] = [];
   for (const found of await findAddressOwners(data.filter(isAddress), view)) {
-    const target = markOldVip(found, name, view);
+    const target = mayBeVip ? markOldVip(found, name, view) : markGone(found, name, asker);
     if (target.kind === 'old-vip') causes.push(oldVipCause(target, name, view));
 
     const owner = target.kind === 'vip' && directory.owners([target.address], asker.networks).get(target.address);
@@ -114,7 +121,7 @@ async function success(
     targets.push({ ...target, network: owner.network, behind });
     if (behind.length === 0) unserved.push(owner.service);
   }
-  const lack = type === 'A' && isWhole ? findLack(name, targets, asker, directory) : undefined;
+  const lack = type === 'A' && mayBeVip && !reply.flags?.tc ? findLack(name, targets, asker, directory) : undefined;
   for (const service of unserved.filter(({ Spec }) => Spec.Name !== lack?.service))
     causes.push(noRunningTaskCause(service, directory) ?? missingGossipCause(service, asker));
 
@@ -122,7 +129,14 @@ async function success(
     targets.length > 0 ? sentenceOf(name, targets, lack) : t('{0} has the {1} record {2}', name, type, data.join(', '));
   const service = directory.network(name)?.Name === name && directory.serviceNamed(name, asker);
   const meaning = service && t('This is the service {0}, and not the network of the same name.', service.Spec.Name);
-  return { sentence: meaning ? `${sentence} ${meaning}` : sentence, targets, causes, ...(lack && { lack }) };
+  const sentences = [sentence, meaning, describeSource(name, reply, directory)].filter(Boolean);
+  return { sentence: sentences.join(' '), targets, causes, ...(lack && { lack }) };
+}
+
+/** Marks an address that has no owner, although it lies in one of the container's own subnets. */
+function markGone(target: Target, name: string, asker: Asker): Target {
+  const isGone = target.kind === 'unknown' && isNeighbourAddress(target.address, asker);
+  return isGone ? { address: target.address, kind: 'gone', owner: t('{0}, gone', name) } : target;
 }
 
 const ownerText = ({ owner, node }: Target): string => (node === undefined ? owner : t('{0} on {1}', owner, node));
@@ -178,10 +192,11 @@ async function reverse(address: string, names: readonly string[], view: QueryCon
     const causes = [{ text: t('Virtual IPs have no reverse record, so the DNS gives no name.'), isNote: true }];
     return { sentence: t('{0} is the virtual IP of {1}.', address, target.owner), targets, causes };
   }
-  const text =
+  let text =
     network && !asker.networks.includes(network)
       ? t('The address is on the network {0}, and {1} isn’t on that network.', network, shortName(asker.name))
       : t('Reverse lookups find only healthy containers on the networks of {0}.', shortName(asker.name));
+  if (directory.era === '1.9') text = t('Docker 1.9 has no DNS server for containers.');
   return { sentence: t('The DNS has no name for {0} ({1}).', address, ownerText(target)), targets, causes: [{ text }] };
 }
 
@@ -222,11 +237,6 @@ async function failure(
   }
   const sentence = t('{0} doesn’t resolve from {1} ({2}).', name, from, outcome);
   if (isExplained) return { sentence, targets: [], causes: [] };
-  const cause = unknownNameCause(name, asker, directory) ?? {
-    text: t('No service, alias or container has this name.'),
-    advice: /^(NXDOMAIN|NODATA)$/.test(outcome)
-      ? undefined
-      : t('The DNS servers outside the swarm didn’t answer either.'),
-  };
+  const cause = unknownNameCause(name, asker, directory) ?? unusedNameCause(outcome, asker, directory);
   return { sentence, targets: [], causes: [cause] };
 }

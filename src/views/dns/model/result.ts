@@ -15,6 +15,7 @@ export function resultText({ finding, outcome, stale, real, question }: Answer):
   }
   const ends = finalTargets(finding);
   if (ends.some(({ kind }) => kind === 'old-vip')) return t('old virtual IP');
+  if (ends.length > 0 && ends.every(({ kind }) => kind === 'gone')) return t('stale');
   if (finding?.lack) return t('{0} of {1} tasks', finding.lack.known, finding.lack.all);
   if (finding && !finding.isGood) return ends.length === 0 ? t('no task') : t('has a problem');
   if (ends.length === 0 || question.type === 'PTR') return t('found');

@@ -95,7 +95,7 @@ export function hostsText(hop: Hop<'hosts-file'>, t: Translate): string {
         );
   }
   return hop.hit
-    ? t('Docker added this line to /etc/hosts for the container’s own name, a link or an --add-host option')
+    ? t('programs use this line. Docker writes such lines for the container’s own name, a link or an --add-host option')
     : t('the entry in /etc/hosts doesn’t have the requested IP version (IPv4 or IPv6)');
 }
 

@@ -2,6 +2,7 @@ import { expect } from 'vitest';
 import type { ServiceSpec } from '../../../api';
 import { EngineClient } from '../../../client/engine-client';
 import { openSimulation } from '../../../client/simulation';
+import type { ClusterConfig } from '../../../simulation/engine/config';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { stackLabel } from '../../../stack/convert/namespace';
 import { sendSteps } from '../../connections/send-steps';
@@ -12,15 +13,11 @@ import { DnsHost } from '../host';
 import type { ToPage } from '../protocol';
 import { readFromPage } from '../protocol';
 
-/**
- * Opens a DNS panel on a paused swarm with the networks `front` and `shop_back`. The container `client` is on `front`.
- */
-export async function openPanel() {
-  const simulation = await openSimulation({ host: nodeTimers, paused: true });
+/** Opens a DNS panel on a paused swarm without services. */
+export async function openEmptyPanel(config: Partial<ClusterConfig> = {}) {
+  const simulation = await openSimulation({ host: nodeTimers, paused: true, config });
   const client = new EngineClient(simulation.transportFor('swarm-1'));
   const model = new ClusterModel(client);
-  for (const Name of ['front', 'shop_back'])
-    await client.networks.create({ Name, Driver: 'overlay', Attachable: true });
   const create = (Name: string, Target: string, Replicas: number, spec = {}, container = {}, Aliases: string[] = []) =>
     client.services.create({
       Name,
@@ -28,14 +25,6 @@ export async function openPanel() {
       TaskTemplate: { ContainerSpec: { Image: 'nginx', ...container }, Networks: Target ? [{ Target, Aliases }] : [] },
       ...spec,
     });
-  const shop = { Labels: { [stackLabel]: 'shop' } };
-  await create('client', 'front', 1);
-  await create('web', 'front', 3, { EndpointSpec: { Ports: [{ PublishedPort: 8080, TargetPort: 80 }] } });
-  await create('shop_db', 'shop_back', 1, shop, {}, ['db']);
-  await create('shop_api', 'front', 1, shop);
-  await create('idle', 'front', 0);
-  await create('lonely', '', 1);
-  await create('sick', 'front', 1, {}, { Healthcheck: { Test: ['CMD', 'false'], Interval: 3_600e9 } });
 
   const settle = async (milliseconds = 60_000) => {
     await client.lab.step({ milliseconds });
@@ -78,7 +67,9 @@ export async function openPanel() {
   const press = (kind: string, name: string, rest = {}) => send({ kind, question: { from: 'client', name, ...rest } });
   const watched = async () => (await send({ kind: 'ready' })).watch!;
   return {
+    simulation,
     client,
+    model,
     host,
     place,
     posted,
@@ -101,6 +92,27 @@ export async function openPanel() {
       await simulation.close();
     },
   };
+}
+
+/**
+ * Opens a DNS panel on a paused swarm with the networks `front` and `shop_back`. The container `client` is on `front`.
+ */
+export async function openPanel() {
+  const panel = await openEmptyPanel();
+  const { client, create } = panel;
+  for (const Name of ['front', 'shop_back'])
+    await client.networks.create({ Name, Driver: 'overlay', Attachable: true });
+  const shop = { Labels: { [stackLabel]: 'shop' } };
+  await create('client', 'front', 1);
+  await create('web', 'front', 3, { EndpointSpec: { Ports: [{ PublishedPort: 8080, TargetPort: 80 }] } });
+  await create('shop_db', 'shop_back', 1, shop, {}, ['db']);
+  await create('shop_api', 'front', 1, shop);
+  await create('idle', 'front', 0);
+  await create('lonely', '', 1);
+  await create('sick', 'front', 1, {}, { Healthcheck: { Test: ['CMD', 'false'], Interval: 3_600e9 } });
+
+  await panel.settle();
+  return panel;
 }
 
 export type Panel = Awaited<ReturnType<typeof openPanel>>;
