@@ -4,7 +4,7 @@ import { formatDateTime } from '../views/model/age';
 import { outageTexts } from '../views/model/connection';
 import { t } from '../views/model/l10n';
 import { escapeMarkdown, markdownCode } from '../views/model/markdown';
-import { speedText, statusText, untilNextMinute, viewTitleMarks } from '../views/model/status';
+import { noSwarmsText, speedText, statusText, untilNextMinute, viewTitleMarks } from '../views/model/status';
 import type { App } from './app';
 import { announceOutages } from './ui/outage';
 
@@ -67,6 +67,7 @@ export function registerStatusBar(app: App): void {
             ),
     ];
     const past = model.clock?.present;
+    if (model.era !== '1.12') lines.push(noSwarmsText(model.era));
     if (guest) lines.push(t('Another window controls this swarm. Make your change there, or close that window.'));
     if (file) lines.push(t('This swarm comes from a file. You can look at it, but not change it.'));
     if (past) {

@@ -69,7 +69,7 @@ async function queryNames(workbench, step) {
       await workbench.press('Tab');
       order.push(await frame.evaluate(() => document.activeElement?.id || document.activeElement?.dataset.text));
     }
-    assert.deepEqual(order, ['type', 'ask', 'watch-toggle', 'every-service', 'more', 'result']);
+    assert.deepEqual(order, ['type', 'ask', 'watch-toggle', 'ask-everywhere', 'more', 'result']);
     await workbench.shot('answer');
 
     const top = (selector) =>
@@ -127,17 +127,16 @@ async function queryNames(workbench, step) {
   });
 
   await step(
-    'the DNS panel queries every node, copies a dig command, and opens and closes a real resolver port',
+    'the DNS panel asks from everywhere, copies a dig command, and opens and closes a real resolver port',
     async () => {
       const frame = await panel();
-      await (await more('#everywhere-ask')).click();
-      await frame.locator('#everywhere caption', { hasText: 'tasks.web A' }).waitFor();
+      await frame.locator('#ask-everywhere').click();
+      await frame.locator('#everywhere caption', { hasText: 'tasks.web gets the same answer everywhere' }).waitFor();
       for (const old of ['#answer', '#summary', '#trace-column'])
         assert.equal(await frame.locator(old).isVisible(), false, `${old} is of the earlier question`);
       assert.equal(await frame.locator('#status').innerText(), '');
       assert.equal(await frame.locator('#history [aria-current=true]').count(), 0);
-      const nodes = await frame.locator('#everywhere th[scope=row]').allInnerTexts();
-      assert.deepEqual(nodes, ['swarm-1', 'swarm-2', 'swarm-3']);
+      assert.deepEqual(await frame.locator('#everywhere .client').allInnerTexts(), ['web swarm-1, swarm-2, swarm-3']);
       assert.equal(await frame.locator('#everywhere .differs').count(), 0);
       await (await more('#copy-dig')).click();
       await frame.locator('#status', { hasText: /docker exec web\.\S+ dig tasks\.web$/ }).waitFor();
@@ -146,7 +145,7 @@ async function queryNames(workbench, step) {
       const resolver = new Resolver();
       resolver.setServers([`127.0.0.1:${port}`]);
       assert.equal((await resolver.resolve4('tasks.web')).length, 3);
-      await workbench.shot('every-node');
+      await workbench.shot('one-answer');
       await frame.locator('#resolvers button', { hasText: 'Close' }).click();
       await frame.locator('#resolvers').waitFor({ state: 'hidden' });
     },
@@ -216,13 +215,12 @@ async function applyFixes(workbench, step) {
       await frame.locator('.cause', { hasText: 'share no network' }).waitFor();
       assert.deepEqual(await workbench.accessibility('body', frame), []);
       await workbench.shot('cause');
-      await frame.locator('#every-service').click();
-      await frame.locator('#everywhere th.good', { hasText: 'store' }).waitFor();
+      await frame.locator('#ask-everywhere').click();
+      const goodRow = frame.locator('#everywhere tr', { has: frame.locator('th.good') });
+      await goodRow.locator('.client', { hasText: 'store' }).waitFor();
       await workbench.shot('everywhere');
       await frame.getByRole('button', { name: 'Connect web to data' }).click();
-      await frame
-        .locator('#everywhere tr', { has: frame.locator('th.good', { hasText: 'web' }), hasText: 'changed' })
-        .waitFor();
+      await goodRow.filter({ hasText: 'changed' }).locator('.client', { hasText: 'web' }).waitFor();
       await workbench.notification('web is on the network data');
       await workbench.clearNotifications();
       await workbench.shot('connected');

@@ -50,6 +50,7 @@ export class DnsPanel implements vscode.WebviewViewProvider, vscode.Disposable {
       connect: (steps) => joinNetworks(app, steps),
       repair: async (connection) => vscode.commands.executeCommand('swarmscope.repairConnection', { connection }),
       createService: () => vscode.commands.executeCommand('swarmscope.createService'),
+      openTerminal: () => vscode.commands.executeCommand('swarmscope.openSwarmTerminal'),
       run: async (command, row) =>
         vscode.commands.executeCommand(`swarmscope.${command}`, { webview: DnsPanel.viewType, row }),
     });

@@ -1,5 +1,8 @@
 import { afterEach, expect, it } from 'vitest';
 import type { Era } from '../../simulation/network';
+import { statusText } from '../model/status';
+import { emptyStateOf } from '../topology/host';
+import type { ViewContext } from '../view-context';
 import type { EraPanel } from './testing/containers';
 import { openEra } from './testing/containers';
 
@@ -86,4 +89,27 @@ it.each([
 
   expect((await panel.client.system.version()).Version).toEqual(version);
   expect(panel.model.era).toBe(era);
+});
+
+it.each([
+  ['1.9', '· Docker 1.9', 'learn', undefined],
+  ['1.10', '· Docker 1.10', 'learn', undefined],
+  ['1.12', '· 3 nodes', undefined, 'Create Service'],
+] as const)(
+  'in %s, the status bar, the map and the panel offer only what the era has',
+  async (era, status, action, button) => {
+    panel = await openEra(era);
+
+    expect(statusText(panel.model)).toContain(status);
+    expect(emptyStateOf({ model: panel.model } as ViewContext)?.action?.id).toBe(action);
+    expect((await panel.send({ kind: 'ready' })).start.button).toBe(button);
+  },
+);
+
+it('the panel offers the names of containers, and asks for one from its neighbour', async () => {
+  await start('1.9');
+  const { names, history } = await panel.send({ kind: 'askNear', name: 'util' });
+
+  expect(names).toEqual(['util', 'db']);
+  expect(history[0]).toMatchObject({ asker: 'db', finding: { isGood: true } });
 });

@@ -103,10 +103,12 @@ it('the DNS panel retries a refused connection until the server listens, althoug
 });
 
 it('the DNS panel updates its table of services, and marks only the rows that changed', async () => {
-  await panel.press('everyService', 'web');
+  await panel.press('everywhere', 'web');
   await scale('web', 2);
   const changed = async () =>
-    (await panel.send({ kind: 'ready' })).everywhere!.answers.filter((row) => row.isChanged).map(({ node }) => node);
+    (await panel.send({ kind: 'ready' }))
+      .everywhere!.rows.filter((row) => row.isChanged)
+      .flatMap(({ clients }) => clients.map(({ name }) => name));
   await poll(changed).toEqual(['client', 'shop_api', 'sick', 'web']);
 });
 

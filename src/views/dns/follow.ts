@@ -2,15 +2,17 @@
 
 import { messageOf } from '../../api/errors';
 import { t } from '../model/l10n';
+import { askEverywhere } from './everywhere';
+import { answerKey } from './model/answer-table';
 import { pickContainerOnSharedNetwork, sameOrSiblingContainer } from './model/asker';
 import type { ClientCaches } from './model/client-cache';
 import { findMapCause } from './model/map-cause';
 import { shortName } from './model/names';
 import { resultText } from './model/result';
 import { finalTargets } from './model/targets';
-import type { Answer, AnswerTable, Asker, NodeAnswer, Question } from './protocol';
+import type { Answer, AnswerRow, AnswerTable, Asker, Question } from './protocol';
 import type { AskOptions } from './queries';
-import { answerWithoutAsker, askDns, askEveryNode, askEveryService, queryContextOf } from './queries';
+import { answerWithoutAsker, askDns, queryContextOf } from './queries';
 import { NameWatch } from './watch';
 
 export interface Follower {
@@ -90,24 +92,35 @@ export function followAnswer(answer: Answer, caches: ClientCaches, how: FollowOp
 }
 
 /** Rebuilds the table of DNS answers after each change of the swarm, since any row may be affected. */
-export function followTable(table: AnswerTable, container: string, how: FollowOptions<AnswerTable>): Follower {
-  const { question, by } = table;
-  const summary = ({ answer, finding }: NodeAnswer) =>
-    [answer, finding?.isGood, ...finalTargets(finding).map(({ address }) => address)].join();
-  const first = new Map(table.answers.map((row) => [row.node, row.isChanged ? '' : summary(row)]));
-  const askerIn = ({ directory }: AskOptions) =>
-    sameOrSiblingContainer(container, directory.askers) ?? (by === 'service' ? directory.askers[0] : undefined);
+export function followTable(table: AnswerTable, how: FollowOptions<AnswerTable>): Follower {
+  const { question } = table;
+  const placesOf = ({ clients }: AnswerRow) =>
+    clients.flatMap(({ name, nodes }) => nodes.map((node) => `${name} ${node}`));
+  const first = new Map(
+    table.rows.flatMap((row) => {
+      const key = row.isChanged ? '' : answerKey(row);
+      return placesOf(row).map((place) => [place, key]);
+    }),
+  );
+  const markChange = (row: AnswerRow): AnswerRow => {
+    const key = answerKey(row);
+    return { ...row, isChanged: placesOf(row).some((place) => (first.get(place) ?? key) !== key) };
+  };
+
+  // The watched container sets the pace, and one from the first row is the likeliest to wait for gossip.
+  const askerIn = ({ directory }: AskOptions) => {
+    const { name, nodes = [] } = table.rows[0]?.clients[0] ?? {};
+    const isFirst = (asker: Asker) =>
+      asker.node === nodes[0] && (directory.serviceOf(asker)?.Spec.Name ?? asker.name) === name;
+    return directory.askers.find(isFirst) ?? directory.askers[0];
+  };
   return follow(
     question,
     how,
     askerIn,
-    async (_, options, asker) => {
-      if (by === 'node' && !asker) return goneText(container, options);
-      const now = await (by === 'node' ? askEveryNode(question, asker!, options) : askEveryService(question, options));
-      table = {
-        ...now,
-        answers: now.answers.map((row) => ({ ...row, isChanged: first.get(row.node) !== summary(row) })),
-      };
+    async (_, options) => {
+      const now = await askEverywhere(question, options);
+      table = { ...now, rows: now.rows.map(markChange) };
       return undefined;
     },
     () => table,

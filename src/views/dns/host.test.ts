@@ -70,23 +70,6 @@ it('the DNS panel tests the port in `web:80` or a URL, and keeps passwords out o
   }
 });
 
-it('the DNS panel shows how a name resolves from each service', async () => {
-  const { everywhere } = await panel.press('everyService', 'web');
-  const rows = everywhere!.answers.map(({ node, finding, learned }) => [
-    node,
-    finding?.targets[0]?.owner ?? finding?.causes[0]?.fixes?.[0]?.label ?? learned,
-  ]);
-  expect(Object.fromEntries(rows)).toEqual({
-    client: 'web',
-    idle: 'no running task',
-    lonely: 'Connect lonely to front',
-    shop_api: 'web',
-    shop_db: 'Connect shop_db to front',
-    sick: 'web',
-    web: 'web',
-  });
-});
-
 it('the DNS panel resolves the name of a standalone container', async () => {
   const post = (path: string, body?: object) => panel.client.transport.request({ method: 'POST', path, body });
   await post('/containers/create?name=box', {

@@ -8,6 +8,7 @@ import { t } from '../model/l10n';
 import type { RowObject } from '../model/rows/rows';
 import { byName } from '../model/rows/rows';
 import type { ViewContext } from '../view-context';
+import { askEverywhere } from './everywhere';
 import type { Follower } from './follow';
 import { followAnswer, followTable } from './follow';
 import type { LastAsker } from './model/asker';
@@ -16,18 +17,19 @@ import {
   findAsker,
   nextQueryContainer,
   pickContainerOnSharedNetwork,
+  pickNeighbour,
   sameOrSiblingContainer,
 } from './model/asker';
 import { ClientCaches } from './model/client-cache';
 import { digArguments, questionName } from './model/dig';
 import { Directory } from './model/directory';
 import { findFailure } from './model/map-cause';
-import { declaredNames, knownNames, shortName } from './model/names';
+import { declaredNames, expandShortName, knownNames, shortName } from './model/names';
 import { formatQueryInput, isAddress } from './model/query-input';
 import { resultText } from './model/result';
 import type { Answer, AnswerTable, Asker, Fix, FromPage, OpenResolver, Question, ToPage } from './protocol';
 import type { AnswerWithReplies, AskOptions, Resolver } from './queries';
-import { answerWithoutAsker, askDns, askEveryNode, askEveryService, queryContextOf } from './queries';
+import { answerWithoutAsker, askDns, queryContextOf } from './queries';
 import type { RealSwarm } from './real';
 import { compareWithExpected, expectedResolver } from './real';
 import { pageStrings } from './strings';
@@ -57,6 +59,8 @@ export interface DnsEnvironment {
   /** Offers the map's repair of a connection. The website has none. */
   repair?(connection: TriedConnection): Promise<unknown>;
   createService(): unknown;
+  /** The website's terminals are always open. */
+  openTerminal?(): unknown;
   run(command: string, service: RowObject): Promise<unknown>;
 }
 
@@ -182,8 +186,10 @@ export class DnsHost {
         this.#bringToFront(0);
         this.#caches.clear();
         return this.#saveHistory([]);
-      case 'createService':
-        return this.#environment.createService();
+      case 'start':
+        return this.#context.model.era === '1.12'
+          ? this.#environment.createService()
+          : this.#environment.openTerminal?.();
       case 'front':
         return this.#bringToFront(message.index);
       case 'askNear':
@@ -193,13 +199,9 @@ export class DnsHost {
         return this.#runExclusive((options) => this.#ask(message.question, options));
       case 'askForReal':
         return this.#runExclusive((options) => this.#askForReal(message.question, options));
-      case 'everyNode':
-      case 'everyService':
+      case 'everywhere':
         return this.#runExclusive(async (options) => {
-          const { kind, question } = message;
-          const table = await (kind === 'everyNode'
-            ? askEveryNode(question, this.#asker(question.from), options)
-            : askEveryService(question, options));
+          const table = await askEverywhere(message.question, options);
           this.#bringToFront(0);
           this.#everywhere = table;
           this.#pending.push({ kind: 'show', what: 'everywhere' });
@@ -267,9 +269,29 @@ export class DnsHost {
   }
 
   #asker(from: string): Asker {
-    if (from === '')
-      throw new Error(t('No container is running. Create a service, or start a container with docker run.'));
-    return findAsker(from, this.#askers);
+    if (from === '') throw new Error(this.#describeStart().text);
+    if (this.#askers.some(({ id, name }) => id === from || name === from)) return findAsker(from, this.#askers);
+
+    const [service = '', ...slot] = from.split('.');
+    return findAsker([this.#fullName(service), ...slot].join('.'), this.#askers);
+  }
+
+  #fullName(service: string): string {
+    return expandShortName(service, this.#context.model.objects.services.values());
+  }
+
+  #describeStart(): { readonly text: string; readonly button?: string } {
+    const { era } = this.#context.model;
+    if (era === '1.12')
+      return {
+        text: t('No container is running. Create a service, or start a container with docker run.'),
+        button: t('Create Service'),
+      };
+
+    return {
+      text: t('No container is running. Docker {0} has no services, so start one with docker run.', era),
+      button: this.#environment.openTerminal && t('Open Swarm Terminal'),
+    };
   }
 
   async #ask(
@@ -285,14 +307,16 @@ export class DnsHost {
     return answer;
   }
 
-  /** Looks up a service's name, alias or `tasks.` name from a task that shares a network with the service. */
+  /** Looks up the name of a service or a container, from a container that shares a network with it. */
   async #askNear(name: string, options: AskOptions): Promise<void> {
     const { directory } = options;
     const wanted = name.replace(/^tasks\./, '');
+    const fullName = this.#fullName(wanted);
     const service =
-      directory.services.find(({ Spec }) => Spec.Name === wanted) ??
+      directory.services.find(({ Spec }) => Spec.Name === fullName) ??
       directory.services.find((other) => directory.memberships(other).some(({ names }) => names.includes(wanted)));
-    if (!service) throw new Error(t('The service is gone.'));
+    if (!service) return this.#askForContainer(name, options);
+
     const asker = pickContainerOnSharedNetwork(service, directory, this.#lastAsker?.id);
     const question = plainQuestion(asker?.id ?? '', name);
     await this.#fill(question);
@@ -303,6 +327,15 @@ export class DnsHost {
         service: service.ID,
         expectedOn: this.#environment.real?.name,
       });
+  }
+
+  async #askForContainer(name: string, options: AskOptions): Promise<void> {
+    const container = this.#askers.find((candidate) => candidate.name === name);
+    if (!container) throw new Error(t('The service is gone.'));
+
+    const question = plainQuestion(pickNeighbour(container, options.directory, this.#lastAsker?.id).id, name);
+    await this.#fill(question);
+    await this.#ask(question, options);
   }
 
   /** Makes a container look up its service's name, or its own name if it has no service. */
@@ -320,7 +353,8 @@ export class DnsHost {
   /** Runs a query from a task of the service that `question.from` names. */
   async #askAs(question: Question, options: AskOptions): Promise<void> {
     const { directory } = options;
-    const asker = directory.askers.find((candidate) => directory.serviceOf(candidate)?.Spec.Name === question.from);
+    const client = this.#fullName(question.from);
+    const asker = directory.askers.find((candidate) => directory.serviceOf(candidate)?.Spec.Name === client);
     await this.#fill({ ...question, from: asker?.id ?? '' });
     if (!asker) throw new Error(t('{0} has no running task to send the DNS query from.', question.from));
     await this.#ask({ ...question, from: asker.id }, options);
@@ -355,8 +389,7 @@ export class DnsHost {
     };
     const table = this.#everywhere;
     if (table) {
-      const container = this.#askers.find(({ id }) => id === table.question.from)?.name ?? this.#lastAsker?.name ?? '';
-      return followTable(table, container, {
+      return followTable(table, {
         ...how,
         rest: 500 + how.rest,
         show: (now, halted) => {
@@ -407,11 +440,7 @@ export class DnsHost {
   }
 
   async #fix(label: string): Promise<void> {
-    const explanations = [
-      ...(this.#everywhere?.answers.map(({ finding }) => finding) ?? []),
-      this.#watch?.finding,
-      ...this.#answers.map(({ finding }) => finding),
-    ];
+    const explanations = [this.#everywhere, this.#watch?.finding, ...this.#answers.map(({ finding }) => finding)];
     const fix = explanations
       .flatMap((finding) => finding?.causes.flatMap(({ fixes = [] }) => fixes) ?? [])
       .find((offered) => offered.label === label);
@@ -544,6 +573,7 @@ export class DnsHost {
     const wanted = tasks.values().filter((task) => task.DesiredState === 'running');
     this.#askers = this.#askers.toSorted((a, b) => byName(a.node, b.node) || byName(a.name, b.name));
     const { selected, told } = this.#chooseAsker();
+    const standalone = new Set(this.#askers.flatMap(({ name, addresses }) => (addresses ? name : [])));
     const watch = this.#watch;
     this.#follower ??= this.#follow();
     place.post({
@@ -551,7 +581,8 @@ export class DnsHost {
       askers: this.#askers,
       selected,
       declared: this.#declaredBy(selected),
-      names: knownNames(services.values(), wanted, networks.values()).slice(0, 5_000),
+      names: [...knownNames(services.values(), wanted, networks.values()), ...standalone].slice(0, 5_000),
+      start: this.#describeStart(),
       history: this.#answers.map((answer) => ({ ...answer, result: resultText(answer) })),
       halted: this.#halted,
       busy: this.#running !== undefined,
@@ -559,7 +590,8 @@ export class DnsHost {
       watch: watch && { question: watch.question, finding: watch.finding, lines: watch.lines },
       real: place.real?.name ?? '',
       readOnly: place.readOnly,
-      opensResolvers: place.opensResolvers,
+      // Docker 1.9 has no resolver to open.
+      opensResolvers: place.opensResolvers && this.#context.model.era !== '1.9',
       resolvers: this.#resolvers,
       strings: pageStrings(),
     });

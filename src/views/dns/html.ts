@@ -22,11 +22,10 @@ export function dnsHtml(options: PageOptions): string {
 <label><span class="unseen" data-text="type">Type</span><select id="type">${recordTypes.map((type) => `<option>${type}</option>`).join('')}</select></label>
 <button class="ask" data-text="ask">Ask</button>
 <button type="button" id="watch-toggle" data-text="watch">Watch</button>
-<button class="ask" type="button" id="every-service" data-text="everyService">Ask from Everywhere</button>
+<button class="ask" type="button" id="ask-everywhere" data-text="everywhere">Ask from Everywhere</button>
 <details id="more"><summary data-text="more">More</summary>
 <div>
 <span class="many" id="many"><button class="ask" type="button" id="ask-many" data-text="askMany">Ask many times</button><label><span data-text="times">Number of queries</span><input id="times" type="number" min="1" max="1000" value="100"></label></span>
-<button class="ask" type="button" id="everywhere-ask" data-text="everywhere">Ask every node</button>
 <button type="button" id="copy-dig" data-text="copyDig">Copy as dig</button>
 <button type="button" id="open-resolver" data-text="openResolver">Expose to local dig</button>
 <label id="cache-label"><span data-text="cache">Client caches</span><select id="cache">${caches.map(([value, text]) => `<option value="${value}" data-text="${text}">${value}</option>`).join('')}</select></label>

@@ -17,7 +17,9 @@ it('DISC-18: a truncated answer is asked for again over TCP, and the panel says 
 
   expect([isGood, targets.length, resultText(answer)]).toEqual([true, 50, '50 tasks']);
   expect(sentence).toMatch(/50 tasks.*came over TCP/);
-  expect(causes).toMatchObject([{ isNote: true, text: expect.stringContaining('sees only 30') }]);
+  expect(causes).toMatchObject([
+    { isNote: true, text: expect.stringContaining('sees only 30'), advice: expect.stringContaining('drill') },
+  ]);
   expect(answer.text).toMatch(/^;; Truncated, retrying in TCP mode.*\+noedns tasks\.many.*ANSWER: 50.*\(TCP\)/s);
 });
 

@@ -60,6 +60,8 @@ export interface Cause {
   readonly text: string;
   /** The failure's cause in a few words, for the history list. */
   readonly brief?: string;
+  /** Causes with the same topic are cases of one fault. The default is `brief`, or else the text. */
+  readonly topic?: string;
   readonly advice?: string;
   /** Explains a term that the text rests on. */
   readonly hover?: string;
@@ -94,29 +96,35 @@ export interface TraceLine {
   readonly place?: string;
 }
 
-/** A row of an `AnswerTable`: the answer that one node or service got. */
-export interface NodeAnswer {
-  /** The node or service that the row stands for. */
-  readonly node: string;
-  readonly finding?: Explanation;
-  /** The name of the container that sent the query; empty if there was none. */
-  readonly asker: string;
-  readonly answer: string;
-  readonly learned: string;
-  /** True if this row's answer differs from the most common one. */
+/** A service, or a container without one, and the nodes on which it asked. */
+export interface Client {
+  readonly name: string;
+  readonly nodes: readonly string[];
+}
+
+/** An answer, and all that got it. */
+export interface AnswerRow {
+  readonly clients: readonly Client[];
+  /** The answer in two or three words. */
+  readonly result: string;
+  readonly finding: Explanation;
+  /** True if one of the row's services gets a better or more common answer on another node. */
   readonly differs: boolean;
   /** True if the answer has changed since the user asked. */
   readonly isChanged?: boolean;
 }
 
-/** The answers to one DNS query from every node or every service. */
+/** The answers to one DNS query from each service on each of its nodes. */
 export interface AnswerTable {
-  readonly by: 'node' | 'service';
   readonly question: Question;
   readonly at: string;
   /** The wall time of the answers, in milliseconds. */
   readonly answeredAt: number;
-  readonly answers: readonly NodeAnswer[];
+  readonly rows: readonly AnswerRow[];
+  /** The causes of all rows, each once. */
+  readonly causes: readonly Cause[];
+  /** The services without a running task, and those that a cancelled query didn't reach. */
+  readonly unasked: readonly string[];
 }
 
 /** A log line of a watched name, added when its answer changes. */
@@ -190,6 +198,8 @@ export type ToPage =
       /** The names that the selected container's service declares. */
       readonly declared: readonly string[];
       readonly names: readonly string[];
+      /** What the panel says while no container runs. Its button sends `start`. */
+      readonly start: { readonly text: string; readonly button?: string };
       readonly history: readonly (Answer & { readonly result: string })[];
       /** The reason why the displayed answer isn't being updated at present. */
       readonly halted?: string;
@@ -215,7 +225,7 @@ export type ToPage =
   | { readonly kind: 'outage'; readonly text: string; readonly title: string }
   | { readonly kind: 'fill'; readonly from?: string; readonly name?: string; readonly type?: string };
 
-const aboutQuestion = ['ask', 'askForReal', 'everyNode', 'everyService', 'watch', 'copyDig', 'openResolver'] as const;
+const aboutQuestion = ['ask', 'askForReal', 'everywhere', 'watch', 'copyDig', 'openResolver'] as const;
 
 export type FromPage =
   | { readonly kind: 'ready' }
@@ -229,7 +239,7 @@ export type FromPage =
   /** Asks for a service's name from a task that shares a network with it. */
   | { readonly kind: 'askNear'; readonly name: string }
   | { readonly kind: 'closeResolver' | 'copyResolver'; readonly id: string }
-  | { readonly kind: 'createService' }
+  | { readonly kind: 'start' }
   | { readonly kind: 'cancel' }
   | { readonly kind: 'clear' };
 
@@ -242,7 +252,7 @@ export function readFromPage(message: unknown): FromPage | undefined {
   if (typeof message !== 'object' || message === null) return undefined;
   const { kind, from, question, id, label, index, name } = message as Record<string, unknown>;
   if (kind === 'ready' || kind === 'cancel' || kind === 'clear' || kind === 'unwatch') return { kind };
-  if (kind === 'createService') return { kind };
+  if (kind === 'start') return { kind };
   if (kind === 'select' && isText(from, 200)) return { kind, from };
   if ((kind === 'closeResolver' || kind === 'copyResolver') && isText(id, 200)) return { kind, id };
   if (kind === 'fix' && isText(label, 1_000)) return { kind, label };

@@ -1,19 +1,14 @@
 import type { DnsReply, LabDnsLookup, Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import { EngineApiError } from '../../client/transport';
 import type { Micros } from '../../simulation/runtime';
 import { parseTimestamp, second } from '../../simulation/runtime';
-import { formatDateTime } from '../model/age';
 import { t } from '../model/l10n';
-import { hostname } from '../model/rows/node-rows';
-import { byName } from '../model/rows/rows';
-import { answerText, askersByNode, learnedText, markDifferences } from './model/answer-table';
 import { noRunningTaskCause } from './model/causes';
 import type { CachedReply, ClientCaches } from './model/client-cache';
 import { cacheKey } from './model/client-cache';
 import { questionName, showAsDig } from './model/dig';
 import type { Directory } from './model/directory';
-import { countDnsReplies, dnsOutcome } from './model/distribution';
+import { answerText, countDnsReplies, dnsOutcome } from './model/distribution';
 import type { QueryContext, Reply } from './model/explanation';
 import { explainDnsReply, findAddressOwners } from './model/explanation';
 import { shortName } from './model/names';
@@ -21,7 +16,7 @@ import { withPort } from './model/port';
 import { describeSource } from './model/program-answer';
 import { formatQueryInput, isAddress } from './model/query-input';
 import { traceText } from './model/trace-text';
-import type { Answer, AnswerTable, Asker, NodeAnswer, Question } from './protocol';
+import type { Answer, Asker, Question } from './protocol';
 
 type Lab = EngineClient['lab'];
 
@@ -77,7 +72,7 @@ export async function textWithOwners(reply: Reply, view: QueryContext): Promise<
 }
 
 /** Lets timers and clicks run between batches of DNS queries. */
-const yieldToEventLoop = () => new Promise((resolve) => setTimeout(resolve, 0));
+export const yieldToEventLoop = () => new Promise((resolve) => setTimeout(resolve, 0));
 
 export type AnswerWithReplies = Answer & { readonly replies: readonly DnsReply[] };
 
@@ -200,56 +195,4 @@ async function fromCache(
     stale,
     replies,
   };
-}
-
-/** Sends the query from one task of each service, and from each standalone container. */
-export function askEveryService(question: Question, options: AskOptions): Promise<AnswerTable> {
-  const { directory } = options;
-  const askers = new Map<string, Asker | undefined>(directory.services.map(({ Spec }) => [Spec.Name, undefined]));
-  for (const asker of directory.askers) {
-    const name = directory.serviceOf(asker)?.Spec.Name ?? shortName(asker.name);
-    if (!askers.get(name) || asker.id === question.from) askers.set(name, asker);
-  }
-  return askEach('service', question, askers, options);
-}
-
-/** Sends the query from every node, and reports when each node learned its answer. */
-export function askEveryNode(question: Question, asker: Asker, options: AskOptions): Promise<AnswerTable> {
-  const { state, askers } = options.directory;
-  const nodes = [...state.nodes.values().map(hostname), ...askers.map(({ node }) => node)];
-  const near = askersByNode(asker, askers);
-  return askEach('node', question, new Map(nodes.map((node) => [node, near.get(node)])), options);
-}
-
-async function askEach(
-  by: AnswerTable['by'],
-  question: Question,
-  askers: ReadonlyMap<string, Asker | undefined>,
-  options: AskOptions,
-): Promise<AnswerTable> {
-  const { resolver, signal } = options;
-  const ask = ({ id }: Asker) =>
-    resolver.resolve(requestOf(id, question)).catch((error: unknown) => {
-      // The container has ended since it was listed.
-      if (error instanceof EngineApiError && error.status === 404) return undefined;
-      throw error;
-    });
-  const absent = by === 'node' ? t('the node has no container on these networks') : t('no running task');
-  const answers: Omit<NodeAnswer, 'differs'>[] = [];
-  const rows = [...askers].sort(([a], [b]) => byName(a, b));
-  const fromCopy = resolver.real && (await Promise.all(rows.map(([, asker]) => asker && ask(asker))));
-  for (const [index, [node, asker]] of rows.entries()) {
-    const response = asker && !signal?.aborted && (fromCopy ? fromCopy[index] : await ask(asker));
-    if (!response) {
-      answers.push({ node, asker: '', answer: '', learned: signal?.aborted ? t('not asked') : absent });
-      continue;
-    }
-    const finding = await explainDnsReply(question, response, queryContextOf(asker, options));
-    const learned = by === 'node' && !resolver.real ? learnedText(response.trace, t) : '';
-    answers.push({ node, asker: asker.name, answer: answerText(response.reply), learned, finding });
-    options.progress?.(answers.length, askers.size);
-    await yieldToEventLoop();
-  }
-  const { now } = await resolver.clock();
-  return { by, question, at: formatDateTime(now).slice(11), answeredAt: Date.now(), answers: markDifferences(answers) };
 }

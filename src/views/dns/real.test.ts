@@ -47,8 +47,8 @@ it.each([
 
 it('a DNS lookup from every service of a real swarm uses a single simulated copy', async () => {
   copy.mockClear();
-  const { everywhere } = await panel.press('everyService', 'db');
-  expect(everywhere!.answers.filter(({ finding }) => finding?.isGood).map(({ node }) => node)).toEqual(['shop_db']);
+  const { everywhere } = await panel.press('everywhere', 'db');
+  expect(everywhere!.rows.filter(({ finding }) => finding.isGood)).toMatchObject([{ clients: [{ name: 'shop_db' }] }]);
   expect(copy).toHaveBeenCalledTimes(1);
 });
 

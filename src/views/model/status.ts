@@ -17,9 +17,11 @@ export function statusText(model: ClusterModel, real?: string, guest = false, co
   const start = `$(server-environment) ${name}`;
   if (model.state === 'stopped') return start;
   if (model.swarm === 'off') return `${start} · ${t('all nodes are off')}`;
-  if (model.swarm !== 'active') return `${start} · ${model.nodeName}: ${noSwarmReason(model)}`;
 
   const rest = guest && !model.clock?.present ? ` $(lock) ${t('READ ONLY')}` : timeText(model);
+  if (model.era !== '1.12') return `${start} · Docker ${model.era}${rest}`;
+  if (model.swarm !== 'active') return `${start} · ${model.nodeName}: ${noSwarmReason(model)}`;
+
   return `${start} · ${outageText(model) ?? nodesText(model)}${rest}`;
 }
 
@@ -30,6 +32,9 @@ function noSwarmReason({ swarm }: ClusterModel): string {
   if (swarm === 'worker') return t('worker');
   return swarm === 'locked' ? t('locked') : t('no swarm');
 }
+
+export const noSwarmsText = (era: string): string =>
+  t('Docker {0} has no swarms or services. They came with version 1.12.', era);
 
 /** Says why an object that the lists lack may exist all the same. Returns undefined if the lists are whole. */
 export function whyUnknown(model: ClusterModel): string | undefined {

@@ -10,6 +10,7 @@ import { t } from '../model/l10n';
 import { menuContext } from '../model/rows/menu-row';
 import type { Row } from '../model/rows/rows';
 import { networkName } from '../model/rows/service-rows';
+import { noSwarmsText } from '../model/status';
 import type { ViewContext } from '../view-context';
 import { ContainerFeed } from './container-feed';
 import { detailsOf } from './details';
@@ -248,7 +249,7 @@ export class TopologyHost {
   /** Resets the webview when it should show another cluster, or none. */
   #resetIfNeeded(): void {
     const { real = '', model } = this.#context;
-    const empty = emptyStateOf(this.#context);
+    const empty = emptyStateOf(this.#context, (actions) => this.#environment.offer(actions));
     const began = JSON.stringify([real, model.simulated, empty]);
     if (began === this.#began) return;
     this.#began = began;
@@ -314,7 +315,10 @@ const listMapServices = (model: ClusterModel): MapService[] =>
   }));
 
 /** Explains a missing diagram, with an action that helps. */
-export function emptyStateOf({ model, real }: ViewContext): EmptyState | undefined {
+export function emptyStateOf(
+  { model, real }: ViewContext,
+  offer: TopologyEnvironment['offer'] = (all) => all,
+): EmptyState | undefined {
   if (model.connection.kind === 'unread' && model.connection.outage) {
     const action = real === undefined ? undefined : { id: 'reconnect', title: t('Reconnect') };
     return { text: t('Swarmscope keeps trying to reach the swarm.'), ...(action && { action }) };
@@ -324,6 +328,11 @@ export function emptyStateOf({ model, real }: ViewContext): EmptyState | undefin
   if (model.swarm === 'off')
     return { text: t('All nodes are off.'), action: { id: 'startNodes', title: t('Start Nodes') } };
   if (model.swarm === 'active') return undefined;
+  if (model.era !== '1.12') {
+    const [action] = offer([{ id: 'learn', title: t('Learn…') }]);
+    const text = `${noSwarmsText(model.era)} ${t('The DNS panel shows how its containers find each other.')}`;
+    return { text, ...(action && { action }) };
+  }
   if (model.swarm === 'locked') return { text: t('The swarm is locked. Run docker swarm unlock on a manager.') };
   if (model.swarm === 'worker' && real === undefined)
     return {

@@ -48,6 +48,7 @@ export function pageStrings(): Record<string, string> {
     nodeCounts: t('{0} nodes', '{0}'),
     serviceCount: t('1 service'),
     serviceCounts: t('{0} services', '{0}'),
+    shortened: t('Stack {0}, without the prefix {0}_', '{0}'),
     waiting: t('Tasks not yet on a node: {0}', '{0}'),
     stopping: t('Stopping'),
     failures: t('earlier failures: {0}', '{0}'),

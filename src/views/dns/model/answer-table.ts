@@ -1,52 +1,51 @@
-import type { DnsHop, DnsReply } from '../../../api';
-import { formatDateTime } from '../../model/age';
-import type { Translate } from '../../model/l10n';
-import type { Asker, NodeAnswer } from '../protocol';
-import { dnsOutcome } from './distribution';
+// Folds the answers of many containers into a few rows.
+import { groupBy } from 'es-toolkit/array';
+import { byName } from '../../model/rows/rows';
+import type { AnswerRow, Client, Explanation } from '../protocol';
+import { topicOf } from './merge-causes';
+import { finalTargets } from './targets';
+
+/** The answer that one service, or one container without a service, got on one node. */
+export interface PlacedAnswer {
+  readonly client: string;
+  readonly node: string;
+  readonly result: string;
+  readonly finding: Explanation;
+}
+
+/** Two answers are equal if they lead to the same containers, or fail in the same way. */
+export function answerKey({ result, finding }: Pick<PlacedAnswer, 'result' | 'finding'>): string {
+  const ends = [...finding.targets, ...finalTargets(finding)].map(({ address, owner }) => `${address} ${owner}`);
+  return JSON.stringify([result, finding.isGood, ends.sort(), [...new Set(finding.causes.map(topicOf))].sort()]);
+}
+
+/** Sorts good answers first, and common ones before rare ones. */
+const usualFirst = (a: readonly PlacedAnswer[], b: readonly PlacedAnswer[]): number =>
+  Number(b[0]!.finding.isGood) - Number(a[0]!.finding.isGood) || b.length - a.length;
 
 /**
- * Picks one container per node to repeat a DNS query. On the original container's node, that is the original. Elsewhere
- * it is the container that shares the most networks with the original, with ties broken by name. Skips nodes where no
- * container shares a network.
+ * Folds equal answers into one row. A row differs if one of its services gets a better or more common answer on another
+ * node. Such rows come first, and then the other failures.
  */
-export function askersByNode(asker: Asker, containers: readonly Asker[]): Map<string, Asker> {
-  const shared = (other: Asker) => other.networks.filter((network) => asker.networks.includes(network)).length;
-  const best = new Map<string, Asker>();
-  for (const container of containers) {
-    if (shared(container) === 0) continue;
-    const known = best.get(container.node);
-    const better =
-      !known ||
-      shared(container) > shared(known) ||
-      (shared(container) === shared(known) && container.name < known.name);
-    if (better) best.set(container.node, container);
-  }
-  return best.set(asker.node, asker);
+export function foldAnswers(answers: readonly PlacedAnswer[]): AnswerRow[] {
+  const groups = Object.values(groupBy(answers, answerKey)).sort(usualFirst);
+  const seen = new Set<string>();
+
+  const rows = groups.map((group): AnswerRow => {
+    const clients = listClients(group);
+    const differs = clients.some(({ name }) => seen.has(name));
+    for (const { name } of clients) seen.add(name);
+
+    const { result, finding } = group[0]!;
+    return { clients, result, finding: { ...finding, causes: group.flatMap((one) => one.finding.causes) }, differs };
+  });
+  return rows.reverse().sort((a, b) => Number(b.differs) - Number(a.differs));
 }
 
-/** Formats a DNS answer with its addresses sorted, so that answers can be compared. */
-export function answerText(reply: Pick<DnsReply, 'silent' | 'rcode' | 'answers'>): string {
-  const data = reply.silent ? [] : reply.answers.map((answer) => answer.data).sort(byOctets);
-  return data.length > 0 ? data.join(', ') : dnsOutcome(reply);
-}
+function listClients(group: readonly PlacedAnswer[]): Client[] {
+  const names = [...new Set(group.map(({ client }) => client))].sort(byName);
+  const nodes = new Map(names.map((name) => [name, [] as string[]]));
+  for (const { client, node } of group) nodes.get(client)?.push(node);
 
-const collator = new Intl.Collator('en', { numeric: true });
-const byOctets = (a: string, b: string): number => collator.compare(a, b);
-
-/** Describes from which node, and when, a node learned the DNS records in its answer. */
-export function learnedText(hops: readonly DnsHop[], t: Translate): string {
-  const records = hops.flatMap((hop) => (hop.hop === 'record' ? hop.records : []));
-  return records
-    .map(({ address, learnedFrom, since }) =>
-      t('{0}, received from the node {1} at {2}', address, learnedFrom, formatDateTime(since).slice(11)),
-    )
-    .join('; ');
-}
-
-/** Marks the answers that differ from the most common answer. */
-export function markDifferences(answers: readonly Omit<NodeAnswer, 'differs'>[]): NodeAnswer[] {
-  const counts = new Map<string, number>();
-  for (const { answer } of answers) if (answer) counts.set(answer, (counts.get(answer) ?? 0) + 1);
-  const [usual] = [...counts].sort((a, b) => b[1] - a[1])[0] ?? [];
-  return answers.map((row) => ({ ...row, differs: row.answer !== '' && row.answer !== usual }));
+  return [...nodes].map(([name, own]) => ({ name, nodes: own.sort(byName) }));
 }

@@ -70,6 +70,15 @@ export function pickContainerOnSharedNetwork(
     .sort((a, b) => b.rank - a.rank || byName(a.asker.name, b.asker.name))[0]?.asker;
 }
 
+/** Picks another container on a network of this one, preferably `chosen`. Without any, picks the container itself. */
+export function pickNeighbour(container: Asker, directory: Directory, chosen?: string): Asker {
+  const networks = directory.networksOf(container);
+  const neighbours = directory.askers.filter(
+    (other) => other.id !== container.id && networks.some((network) => directory.isShared(network, container, other)),
+  );
+  return neighbours.find(({ id }) => id === chosen) ?? neighbours[0] ?? container;
+}
+
 /** Finds a container by ID, ID prefix, name, task ID, `service.slot` or service name. Throws if there is none. */
 export function findAsker(from: string, askers: readonly Asker[]): Asker {
   const found =

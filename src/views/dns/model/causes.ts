@@ -1,7 +1,9 @@
 /** Explains why a DNS name doesn't resolve, and offers a fix for each cause. */
 
+import { groupBy } from 'es-toolkit/array';
 import type { Service, Trouble } from '../../../api';
 import { closestSpelling } from '../../../formats/spelling';
+import { shortList } from '../../../observation/swarm-problem';
 import { ownNameTooLate } from '../../../rules/names/own-name-too-late';
 import { gossipPortClosed } from '../../../rules/networks/gossip-port-closed';
 import { shortName as nameInStack, stackLabel } from '../../../stack/convert/namespace';
@@ -23,11 +25,22 @@ const stackOf = (service: Service | undefined): string => service?.Spec.Labels?.
 
 export const lookUpNameFix = (name: string): Fix => ({ kind: 'ask', label: t('Look Up {0}', name), change: { name } });
 
-/** Converts the network problems that the simulation found during a lookup or request to causes for display. */
+/**
+ * Converts the network problems that the simulation found during a lookup or request to causes for display. Problems
+ * with the same fix, such as one closed port on several paths, become one cause.
+ */
 export function troubleCauses(troubles: readonly Trouble[] = []): Cause[] {
-  return troubles.map((trouble) => {
-    const { cause, fix } = troubleText(trouble, t);
-    return { text: cause, advice: fix, isNote: isByDesign(trouble) };
+  const all = troubles.map((trouble) => ({ trouble, ...troubleText(trouble, t) }));
+
+  return Object.values(groupBy(all, ({ trouble, fix }) => `${trouble.kind} ${fix}`)).map((cases) => {
+    const { trouble, cause, fix } = cases[0]!;
+    const otherNodes = cases.slice(1).flatMap((one) => ('to' in one.trouble ? one.trouble.to : []));
+    const text =
+      otherNodes.length > 0
+        ? `${cause} ${t('The same goes for {0}.', shortList(otherNodes))}`
+        : cases.map((one) => one.cause).join(' ');
+    const brief = trouble.kind === gossipPortClosed.code ? t('no gossip') : undefined;
+    return { text, brief, topic: trouble.kind, advice: fix, isNote: isByDesign(trouble) };
   });
 }
 
@@ -237,6 +250,7 @@ export function noRunningTaskCause({ ID, Spec }: Service, { state }: Directory):
 export function missingGossipCause({ Spec }: Service, { node }: Asker): Cause {
   return {
     text: t('{0} runs, but the node {1} has no DNS record of its tasks on the shared network.', Spec.Name, node),
+    topic: 'missing record',
     advice: t('Wait for any update to finish. If the problem remains, check port 7946 between the nodes.'),
   };
 }

@@ -38,6 +38,7 @@ export class Directory {
   readonly offersRepairs: boolean;
   readonly era: Era;
   readonly isStoreOff: boolean;
+  readonly #standalone: readonly Asker[];
 
   constructor(
     readonly state: ClusterState,
@@ -49,6 +50,7 @@ export class Directory {
     this.offersRepairs = offersRepairs;
     this.era = era;
     this.isStoreOff = isStoreOff;
+    this.#standalone = askers.filter(({ addresses }) => addresses);
   }
 
   network(idOrName = ''): NetworkResource | undefined {
@@ -77,7 +79,7 @@ export class Directory {
 
   /** Finds the container without a service that has an address on a network of `asker`. */
   containerAt(wanted: string, asker: Asker): Asker | undefined {
-    return this.askers.find((container) =>
+    return this.#standalone.find((container) =>
       container.addresses?.some(
         ({ network, address }) => stripPrefixLength(address) === wanted && this.isShared(network, container, asker),
       ),

@@ -7,6 +7,14 @@ export function dnsOutcome(reply: Pick<DnsReply, 'silent' | 'rcode' | 'answers'>
   return reply.rcode === 'NOERROR' && reply.answers.length === 0 ? 'NODATA' : reply.rcode;
 }
 
+const collator = new Intl.Collator('en', { numeric: true });
+
+/** Formats a DNS answer with its addresses sorted, so that answers can be compared. */
+export function answerText(reply: Pick<DnsReply, 'silent' | 'rcode' | 'answers'>): string {
+  const data = reply.silent ? [] : reply.answers.map((answer) => answer.data).sort(collator.compare);
+  return data.length > 0 ? data.join(', ') : dnsOutcome(reply);
+}
+
 /** Counts the replies to a repeated query. Sorts addresses by how often they came first. */
 export function countDnsReplies(replies: readonly DnsReply[]): Distribution {
   const addresses = new Map<string, { first: number; present: number }>();

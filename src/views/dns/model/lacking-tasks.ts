@@ -45,6 +45,7 @@ export function describeLack({ service, known, all, names }: Lack, { node }: Ask
       service,
       names,
     ),
+    topic: 'missing record',
     advice: isExplained
       ? undefined
       : t('Wait for any update to finish. If the problem remains, check port 7946 between the nodes.'),

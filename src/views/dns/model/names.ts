@@ -1,4 +1,5 @@
 import type { NetworkResource, Service, Task } from '../../../api';
+import { shortName as nameInStack, stackLabel } from '../../../stack/convert/namespace';
 import type { TriedConnection } from '../../../trials/connections/connection';
 import { formatQueryInput } from './query-input';
 
@@ -8,6 +9,14 @@ import { formatQueryInput } from './query-input';
  */
 export function shortName(container: string): string {
   return container.replace(/(\.[0-9a-z]{25})+$/, '');
+}
+
+/** Adds the stack's prefix to a name as the trees show it. Any other name stays, as does one that two stacks have. */
+export function expandShortName(name: string, services: readonly Service[]): string {
+  const [only, ...others] = services.filter(
+    ({ Spec }) => Spec.Name === name || nameInStack(Spec.Labels?.[stackLabel] ?? '', Spec.Name) === name,
+  );
+  return only && others.length === 0 ? only.Spec.Name : name;
 }
 
 /** Lists the names that a service connects to, broken ones first, and then the same names with their ports. */

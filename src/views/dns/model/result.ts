@@ -3,7 +3,13 @@ import type { Answer } from '../protocol';
 import { finalTargets } from './targets';
 
 /** Summarizes a DNS answer in two or three words, for the history list. */
-export function resultText({ finding, outcome, stale, real, question }: Answer): string {
+export function resultText({
+  finding,
+  outcome,
+  stale,
+  real,
+  question,
+}: Pick<Answer, 'finding' | 'outcome' | 'stale' | 'real' | 'question'>): string {
   if (stale) return t('out of date');
   if (real && !real.verdict.isNote) return t('differs');
   if (outcome === 'NXDOMAIN') return t('not found');

@@ -2,9 +2,10 @@
 
 import { element, make, say } from '../../webview/dom';
 import { shortName } from '../model/names';
-import type { AnswerTable, FromPage, OpenResolver, Target, WatchState } from '../protocol';
+import { finalTargets } from '../model/targets';
+import type { AnswerRow, AnswerTable, Client, FromPage, OpenResolver, Target, WatchState } from '../protocol';
 import type { FixRunner } from './finding';
-import { causeView, ownersIn, targetView, truncatedList, withOwners } from './finding';
+import { causeView, targetView, truncatedList } from './finding';
 
 export function createTableElement(caption: string, heads: readonly string[]): HTMLTableElement {
   const table = make('table');
@@ -14,38 +15,64 @@ export function createTableElement(caption: string, heads: readonly string[]): H
   return table;
 }
 
+/** Renders the answers from everywhere. The causes stand below the rows, so that they don't push any out of sight. */
 export function answerTableView(
-  { by, question, at, answers }: AnswerTable,
+  { question, at, rows, causes, unasked }: AnswerTable,
   real: string,
   fixer: FixRunner,
 ): HTMLElement {
-  const title = say(by === 'node' ? 'everyNode' : 'fromEveryService', `${question.name} ${question.type}`);
-  const hasLearned = by === 'node' && !real;
-  const table = createTableElement(`${title} · ${real ? say('expected', real) : at}`, [
-    by,
-    'askedBy',
-    'answer',
-    ...(hasLearned ? ['learned'] : []),
-  ]);
-  for (const { node, asker, answer, learned, differs, finding, isChanged } of answers) {
-    const isOdd = differs && by === 'node';
-    const row = make('tr', isOdd ? 'differs' : '');
-    const label = make('th', finding ? (finding.isGood ? 'good' : 'bad') : 'quiet', node);
-    label.scope = 'row';
-    const said = make('td', finding ? '' : 'quiet');
-    if (!finding) said.append(learned);
-    else if (finding.targets.length > 0)
-      said.append(truncatedList(finding.targets, 6, (some) => some.map(withNetwork)));
-    else if (finding.causes.length === 0) said.append(answer);
-    if (isOdd) said.append(make('span', 'badge', say('differs')));
-    if (isChanged) said.append(make('span', 'badge new', say('changed')));
-    said.append(...(finding?.causes ?? []).map((cause) => causeView(cause, fixer)));
-    row.append(label, make('td', 'quiet', by === 'node' ? shortName(asker) : finding?.from), said);
-    if (hasLearned) row.append(withOwners(make('td', 'quiet'), finding ? learned : '', ownersIn(finding)));
-    table.append(row);
-  }
-  return table;
+  const asked = question.type === 'A' ? question.name : `${question.name} ${question.type}`;
+  const title = rows.length === 1 ? say('sameAnswer', asked) : say('differentAnswers', asked, rows.length);
+  const table = createTableElement(`${title} · ${real ? say('expected', real) : at}`, ['answer', 'askedBy']);
+  table.rows[0]?.classList.add('unseen');
+  table.append(...rows.map(answerRowView));
+
+  const view = make('section');
+  view.append(table, ...causes.map((cause) => causeView(cause, fixer)));
+  if (unasked.length > 0) view.append(make('p', 'quiet', say('unasked', listSome(unasked, 10))));
+  return view;
 }
+
+function answerRowView({ clients, result, finding, differs, isChanged }: AnswerRow): HTMLElement {
+  const answer = make('th', finding.isGood ? 'good' : 'bad');
+  answer.scope = 'row';
+  const brief = finding.causes.find((cause) => cause.brief && !cause.isNote)?.brief;
+  answer.append([...new Set([result, brief])].filter(Boolean).join(' · '));
+  if (finding.targets.length > 0)
+    answer.append(
+      ' ',
+      make(
+        'code',
+        '',
+        listSome(
+          finding.targets.map(({ address }) => address),
+          1,
+        ),
+      ),
+    );
+  if (differs) answer.append(make('span', 'badge', say('differs')));
+  if (isChanged) answer.append(make('span', 'badge new', say('changed')));
+  answer.title = finalTargets(finding)
+    .map(({ address, owner }) => `${address} ${owner}`)
+    .join('\n');
+
+  const askedBy = make('td');
+  askedBy.append(truncatedList(clients, 4, (some) => some.map(clientView)));
+
+  const row = make('tr', differs ? 'differs' : '');
+  row.append(answer, askedBy);
+  return row;
+}
+
+function clientView({ name, nodes }: Client): HTMLElement {
+  const view = make('span', 'client', `${name} `);
+  view.append(make('span', 'quiet', listSome(nodes, 3)));
+  view.title = nodes.join(', ');
+  return view;
+}
+
+const listSome = (names: readonly string[], most: number): string =>
+  names.slice(0, most).join(', ') + (names.length > most ? ` (+${names.length - most})` : '');
 
 const withNetwork = (target: Target): HTMLElement =>
   targetView(target, target.network ? say('virtual', target.network) : target.node);

@@ -52,11 +52,14 @@ export function findingView(
 ): HTMLElement {
   const view = make('section');
   if (title) view.append(make('h2', '', title));
-  view.append(
-    make('p', `sentence ${finding.isGood ? 'good' : 'bad'}`, finding.sentence),
-    ...finding.causes.filter(({ isNote }) => !isNote).map((cause) => causeView(cause, fixer)),
-  );
-  if (finding.targets.length > 0 || (!finding.isGood && finding.from)) view.append(diagram(finding, new Set(added)));
+  view.append(make('p', `sentence ${finding.isGood ? 'good' : 'bad'}`, finding.sentence));
+
+  const picture = diagram(finding, new Set(added));
+  const warnings = finding.causes.filter(({ isNote }) => !isNote).map((cause) => causeView(cause, fixer));
+  // Addresses are the answer, so warnings stand beside or below them. Without any, the cause is the answer.
+  if (finding.targets.length === 0) view.append(...warnings, ...(!finding.isGood && finding.from ? [picture] : []));
+  else view.append(warnings.length > 0 ? box('beside', picture, box('warnings', ...warnings)) : picture);
+
   view.append(...finding.causes.filter(({ isNote }) => isNote).map((cause) => causeView(cause, fixer)));
   return view;
 }
@@ -122,15 +125,15 @@ export function targetView({ address, owner, kind }: Target, detail = ''): HTMLE
   return view;
 }
 
-/** Renders the first few addresses of a DNS answer, with a button that shows the rest. */
-export function truncatedList(
-  targets: readonly Target[],
+/** Renders the first few items of a list, with a button that shows the rest. */
+export function truncatedList<Item>(
+  items: readonly Item[],
   most: number,
-  draw: (some: readonly Target[]) => HTMLElement[],
+  draw: (some: readonly Item[]) => HTMLElement[],
 ): HTMLElement {
-  const view = box('few', ...draw(targets.slice(0, most)));
-  if (targets.length > most)
-    view.append(button(say('showAll', targets.length), () => view.replaceChildren(...draw(targets)), 'small'));
+  const view = box('few', ...draw(items.slice(0, most)));
+  if (items.length > most)
+    view.append(button(say('showAll', items.length), () => view.replaceChildren(...draw(items)), 'small'));
   return view;
 }
 

@@ -63,7 +63,7 @@ function fillWith({ from: asker, name: host, port, path, type: wanted }: Questio
 }
 
 /** Repeats an earlier query. If its container is gone, uses the selected container. */
-function repeat(question: Question, kind: 'ask' | 'askForReal' | 'everyService' | 'everyNode' | 'watch' = 'ask'): void {
+function repeat(question: Question, kind: 'ask' | 'askForReal' | 'everywhere' | 'watch' = 'ask'): void {
   fillWith(question);
   cache.value = question.cache;
   sendQuestion(kind, question.times);
@@ -109,7 +109,7 @@ function bringToFront(next: typeof shown): void {
 function examplesOf({ declared, names }: State): string[] {
   const plain = names.filter((candidate) => !candidate.includes('.'));
   const first = [...new Set([...declared, ...plain])].slice(0, 6);
-  return [...first, ...plain.slice(0, 1).map((service) => `tasks.${service}`)];
+  return [...first, ...names.filter((known) => known === `tasks.${plain[0]}`)];
 }
 
 /** Looks up a declared name from the selected container, and any other name from a container that can resolve it. */
@@ -122,7 +122,7 @@ function askExample(example: string): void {
 
 function showResult(): void {
   if (!state) return;
-  const { real, readOnly, askers } = state;
+  const { real, readOnly, askers, start } = state;
   if (!(typeof shown === 'number' ? state.history[shown] : state[shown])) shown = 0;
   const answer = typeof shown === 'number' ? state.history[shown] : undefined;
   const everywhere = shown === 'everywhere' ? state.everywhere : undefined;
@@ -137,16 +137,17 @@ function showResult(): void {
   if (
     !isNew('result', [
       answer,
-      everywhere && [everywhere.question, everywhere.by, everywhere.answers],
+      everywhere && { ...everywhere, at: '', answeredAt: 0 },
       live,
       examples,
+      start,
       real,
       readOnly,
     ])
   )
     return;
 
-  const again = watch ? 'watch' : !everywhere ? 'ask' : everywhere.by === 'node' ? 'everyNode' : 'everyService';
+  const again = watch ? 'watch' : everywhere ? 'everywhere' : 'ask';
   const fixer: FixRunner = {
     readOnly,
     run: (fix) =>
@@ -166,8 +167,8 @@ function showResult(): void {
   element('history-column').hidden = watch !== undefined;
   element('start').hidden = question !== undefined;
   element('start').replaceChildren(
-    make('p', 'quiet', say(examples ? 'nothingYet' : 'startFirst')),
-    ...(examples || readOnly ? [] : [button(say('createService'), () => send({ kind: 'createService' }), 'primary')]),
+    make('p', 'quiet', examples ? say('nothingYet') : start.text),
+    ...(examples || readOnly || !start.button ? [] : [button(start.button, () => send({ kind: 'start' }), 'primary')]),
     ...(examples ?? []).map((example) => button(example, () => askExample(example))),
   );
 }
@@ -377,8 +378,7 @@ more.addEventListener('keydown', (event) => {
 document.addEventListener('click', ({ target }) => {
   if (!more.contains(target as Node)) closeMore();
 });
-element('everywhere-ask').addEventListener('click', () => sendQuestion('everyNode'));
-element('every-service').addEventListener('click', () => sendQuestion('everyService'));
+element('ask-everywhere').addEventListener('click', () => sendQuestion('everywhere'));
 element('watched').addEventListener('click', () => {
   bringToFront('watch');
   if (state?.watch) fillWith(state.watch.question);
@@ -395,7 +395,7 @@ watchToggle.addEventListener('click', () => {
 element('age-again').addEventListener('click', () => {
   const [answer, table] = [typeof shown === 'number' && state?.history[shown], state?.everywhere];
   if (answer) askAgain(answer);
-  else if (table) repeat(table.question, table.by === 'node' ? 'everyNode' : 'everyService');
+  else if (table) repeat(table.question, 'everywhere');
 });
 setInterval(showAge, 1_000);
 cancel.addEventListener('click', () => send({ kind: 'cancel' }));

@@ -28,6 +28,10 @@ export class SoleStack {
     for (const { name } of inStacks) this.#schemes.set(name, schemes.of(name));
   }
 
+  get name(): string | undefined {
+    return this.#stack;
+  }
+
   colorSchemeOf({ name, colorScheme }: ServiceItem): number {
     return this.#schemes.get(name) ?? colorScheme;
   }

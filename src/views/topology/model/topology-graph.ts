@@ -120,6 +120,11 @@ export class TopologyGraph {
     return service ? this.#soleStack.colorSchemeOf(service) : 0;
   }
 
+  /** Returns the stack whose prefix the diagram leaves out, if there is one. */
+  get shortenedStack(): string | undefined {
+    return this.#soleStack.name;
+  }
+
   /** Returns a service's name as the diagram draws it. Tooltips and tables have the full name. */
   serviceLabel(key: number): string {
     const name = this.serviceName(key);

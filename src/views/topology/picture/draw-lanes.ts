@@ -2,19 +2,18 @@ import { wrapWords } from '../../../formats/long-lines';
 import { formatCpus } from '../../../formats/size';
 import { capitalized } from '../../../formats/words';
 import type { NodeItem } from '../model/items';
-import type { Lane, Rect } from './arrangement';
+import type { Block, Lane, Rect } from './arrangement';
 import { drawGroups } from './draw-groups';
 import { serviceColors } from './draw-tasks';
 import { drawPill } from './draw-top';
 import type { Emphasis } from './emphasis';
-import { maxCells } from './formats';
+import { isCompact, lineHeight, maxCells } from './formats';
 import type { Pen, ShapeName } from './pen';
 import type { Scene } from './scene';
 import { isContrast, mixColours } from './theme';
 
 /** The approximate width of a letter in a compact node header, in pixels. */
 const letterWidth = 7;
-const lineHeight = 14;
 
 /** Draws a node's or network's box and its header. Its tasks are drawn later, on top of the connecting lines. */
 export function drawLane(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis): void {
@@ -58,7 +57,7 @@ function drawNode(scene: Scene, pen: Pen, lane: Lane, node: NodeItem): void {
   const { x, y, width } = lane;
   const trouble = nodeTrouble(node);
   drawBackground(scene, pen, lane, trouble !== undefined);
-  const low = arrangement.format.head < 40;
+  const low = isCompact(arrangement.format);
   const size = arrangement.format.chip.height > 30 ? 14 : 12;
   const middle = low ? y + 13 : y + 17;
   const shape = roleShape(node);
@@ -84,6 +83,7 @@ function drawNode(scene: Scene, pen: Pen, lane: Lane, node: NodeItem): void {
       pen.text(trouble.word, x + width - 21, middle, room, { color: colour, size: 11, bold: true, align: 'right' });
     if (trouble) pen.shape(trouble.bad ? 'failed' : 'shutdown', x + width - 12, middle, 10, colour);
     else if (counts) pen.text(counted, x + width - 9, middle, 30, { color: theme.quiet, size: 11, align: 'right' });
+    drawMissingBelow(scene, pen, lane, node);
     return;
   }
   pen.text(node.name, left + inset, middle, room - inset, { color: theme.text, size, bold: true, cut: 'middle' });
@@ -98,16 +98,30 @@ function drawNode(scene: Scene, pen: Pen, lane: Lane, node: NodeItem): void {
     pen.text(width > 150 ? `${role} · ${counted}` : counted, left, below, room, { color: theme.quiet, size: 11 });
   }
 
-  // The missing records stand below the tasks. If they don't fit there, their start takes the place of the reservations.
-  const lines = node.missing ? wrapWords(node.missing, room / letterWidth) : [];
-  const tasksEnd = Math.max(y + arrangement.format.head, ...lane.blocks.map((block) => block.y + block.height));
-  const fitsBelow = !lane.bands && tasksEnd + lineHeight * (lines.length + 1) <= y + lane.height;
-  const look = { color: theme.bad, size: 11 };
-  if (fitsBelow) {
-    for (const [index, line] of lines.entries()) pen.text(line, left, tasksEnd + lineHeight * (index + 1), room, look);
-  }
-  if (node.missing && !fitsBelow) pen.text(node.missing, left, below + 17, room, look);
+  // If the missing records don't fit below the tasks, their start takes the place of the reservations.
+  if (node.missing && !drawMissingBelow(scene, pen, lane, node))
+    pen.text(node.missing, left, below + 17, room, { color: theme.bad, size: 11 });
   else drawReservations(scene, pen, node, { x: left, y: below + 15, width: room });
+}
+
+/** Names a node's missing records below its tasks. Returns false if not even two lines fit there. */
+function drawMissingBelow({ theme, arrangement }: Scene, pen: Pen, lane: Lane, { missing }: NodeItem): boolean {
+  if (!missing) return false;
+
+  const { name, head, chip } = arrangement.format;
+  // Cells stand in one column, however wide the box is.
+  const endOf = ({ y, height, count }: Block) =>
+    y + (name === 'cells' ? count * (chip.height + chip.gap) - chip.gap : height);
+  const tasksEnd = Math.max(lane.y + head, ...lane.blocks.map(endOf));
+  const fitting = Math.floor((lane.y + lane.height - tasksEnd - 4) / lineHeight);
+  if (fitting < 2) return false;
+
+  const room = lane.width - 20;
+  const lines = wrapWords(missing, room / letterWidth);
+  const shown = [...lines.slice(0, fitting - 1), lines.slice(fitting - 1).join(' ')].filter(Boolean);
+  for (const [index, line] of shown.entries())
+    pen.text(line, lane.x + 10, tasksEnd + 11 + lineHeight * index, room, { color: theme.bad, size: 11 });
+  return true;
 }
 
 /** Returns a node's reserved and total CPUs and memory in short, as `0.5/2 CPU` and `1/7.8 GiB`. */
@@ -191,9 +205,9 @@ function drawHeat(scene: Scene, pen: Pen, lane: Lane, node: NodeItem): void {
   const trouble = nodeTrouble(node);
   pen.box(x, y, width, height, { fill: mixColours(colour, theme.lane, share), radius: width > 30 ? 4 : 2 });
   const marked = key === selected || key === hovered;
-  if (marked || trouble || isContrast(theme)) {
+  if (marked || trouble || node.missing || isContrast(theme)) {
     pen.box(x + 0.5, y + 0.5, width - 1, height - 1, {
-      stroke: marked ? theme.focus : trouble?.bad ? theme.bad : trouble ? theme.warn : theme.border,
+      stroke: marked ? theme.focus : trouble?.bad || node.missing ? theme.bad : trouble ? theme.warn : theme.border,
       line: marked ? 2 : 1,
       radius: width > 30 ? 4 : 2,
     });
@@ -205,8 +219,11 @@ function drawHeat(scene: Scene, pen: Pen, lane: Lane, node: NodeItem): void {
   // Centre the warning sign, unless the cell is wide enough to show the node's name there.
   const [across, down] = width < 44 ? [width / 2, height / 2] : [width - corner * 0.7 - 1, corner * 0.7 + 1];
   if (trouble) pen.shape(trouble.bad ? 'failed' : 'shutdown', x + across, y + down, corner * 1.2, ink);
-  else if (taskSet.trouble > 0)
+  else if (taskSet.trouble > 0 && !node.missing)
     pen.shape('warning', x + width - corner * 0.7, y + height - corner * 0.7, corner, theme.bad);
+  // A cell has no room for the missing records, which its hover names.
+  if (node.missing)
+    pen.text('DNS', x + width - 1, y + height - 5, width, { color: theme.bad, size: 8, bold: true, align: 'right' });
   if (width < 44) return;
   pen.text(node.name, x + 4, y + height / 2, width - 8, { color: ink, size: 10, cut: 'middle' });
   pen.text(String(count), x + 4, y + height / 2 + 13, width - 8, { color: ink, size: 10 });

@@ -5,6 +5,7 @@ import type { TopologyGraph } from '../model/topology-graph';
 import { makeGraph, node, options, service, stackedGraph, task } from '../testing/testbed';
 import { arrange } from './arrange';
 import { draw } from './draw';
+import { formatsOf } from './formats';
 import { Motion } from './motion';
 import type { Scene } from './scene';
 import { SvgPen } from './svg-pen';
@@ -56,6 +57,32 @@ function texts(file: string): string[] {
 }
 
 describe('the topology as an SVG file', () => {
+  it.each(formatsOf('nodes').map(({ name }, index) => [name, index] as const))(
+    'the format %s marks the node that lacks DNS records, and no other',
+    (name, format) => {
+      for (const [nodes, tasks] of [
+        [3, 10],
+        [8, 200],
+        [60, 300],
+      ] as const) {
+        const graph = makeGraph(nodes, 8, tasks);
+        const marks = () =>
+          texts(svg(graph, {}, format)).filter((text) =>
+            name === 'heat' ? text === 'DNS' : text.startsWith('No record'),
+          );
+        expect(marks()).toEqual([]);
+
+        graph.updateObjects({
+          nodes: [node(2, { missing: 'No record of db.1, web.2' })],
+          services: [],
+          networks: [],
+          gone: [],
+        });
+        expect(marks()).toHaveLength(1);
+      }
+    },
+  );
+
   it('a narrow topology shows whole node names, and the service of each task group', () => {
     const graph = makeGraph(30, 10, 300);
     const arrangement = arrange(graph, options(560, 700));

@@ -33,6 +33,10 @@ export function formatsOf(view: 'nodes' | 'networks'): readonly Format[] {
   return formats.filter(({ name }) => !absent.includes(name));
 }
 
+/** Returns true if a node's header has only one line. */
+export const isCompact = ({ head }: Format): boolean => head < 40;
+
+export const lineHeight = 14;
 export const margin = 14;
 export const laneGap = 10;
 /** The most services that a node's box names in the `cells` format. The rest are only counted. */

@@ -2,7 +2,7 @@ import type { NodeItem } from '../model/items';
 import type { TopologyGraph } from '../model/topology-graph';
 import type { ArrangeOptions, Block, Lane, LaneLayout } from './arrangement';
 import type { Format } from './formats';
-import { formatNamed, laneGap, margin, maxCells } from './formats';
+import { formatNamed, isCompact, laneGap, lineHeight, margin, maxCells } from './formats';
 import { layOutTaskGroups } from './groups';
 
 /** Lays out a box (lane) for each node, below a box for the tasks that wait for a node. */
@@ -32,13 +32,15 @@ export function nodeLanes(graph: TopologyGraph, format: Format, options: Arrange
     const block = layOutTaskBlock(rect, format, counts[index]!, { node: key });
     return { blocks: [block], height: Math.max(block.height, format.chip.height) };
   };
+  // A larger header can lend its last line to the missing records.
+  const missingRoom = (index: number) => (nodes[index]!.missing && isCompact(format) ? 2 * lineHeight : 0);
   /** Returns the height of each row of node boxes, which the fullest box determines. */
   const heightsOf = (columns: number): number[] => {
     const heights: number[] = [];
     const rect = { x: 0, y: 0, width: laneWidth(width, columns) };
     for (let index = 0; index < nodes.length; index++) {
       const row = Math.floor(index / columns);
-      heights[row] = Math.max(heights[row] ?? 0, head + contentOf(index, rect).height + pad);
+      heights[row] = Math.max(heights[row] ?? 0, head + contentOf(index, rect).height + pad + missingRoom(index));
     }
     return heights;
   };

@@ -255,8 +255,10 @@ function updateTables(): void {
   const sick = graph.sortedServices().filter(({ sickness }) => sickness).length;
   trouble.hidden = troubled + sick === 0 && trouble.getAttribute('aria-pressed') !== 'true';
   trouble.textContent = sick > 0 ? count(sick, 'sickOne', 'sickMany') : count(troubled, 'troubleOne', 'troubleMany');
-  const { containers } = graph;
+  const { containers, shortenedStack } = graph;
+  const isShortened = shortenedStack !== undefined && (view === 'nodes' || view === 'networks');
   element('counts').textContent = [
+    ...(isShortened ? [say('shortened', shortenedStack)] : []),
     count(graph.nodes.size, 'nodeCount', 'nodeCounts'),
     count(graph.services.size - containers, 'serviceCount', 'serviceCounts'),
     countText(graph.tasks.size - containers),
