@@ -9,6 +9,7 @@ export * from './container';
 export * from './container-spec';
 export * from './filters';
 export * from './lab';
+export * from './lab-dns';
 export * from './lab-files';
 export * from './lab-http';
 export * from './lab-link';

@@ -1,4 +1,4 @@
-import type { DnsHop } from './lab';
+import type { DnsHop } from './lab-dns';
 import type { KeptConnection } from './lab-link';
 import type { Trouble } from './lab-trouble';
 

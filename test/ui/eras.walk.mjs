@@ -1,4 +1,4 @@
-// Looks at each view with an engine from before swarm mode.
+// Looks at each view with an engine from before swarm mode. It follows no walk, because the next ones would keep its era.
 import assert from 'node:assert/strict';
 
 export const options = {
@@ -6,7 +6,6 @@ export const options = {
   viewport: { width: 1366, height: 768 },
   settings: { 'swarmscope.speed': 10, 'swarmscope.era': '1.9' },
 };
-export const follows = 'dns';
 
 export default async function walk(workbench, step) {
   await step('TALK-3: the status bar names the old era, and the views offer only what it has', async () => {

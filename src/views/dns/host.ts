@@ -1,13 +1,11 @@
 import { messageOf } from '../../api/errors';
 import { quoteIfNeeded } from '../../formats/words';
-import type { NetworkStep } from '../../problems/fix';
-import type { TriedConnection } from '../../trials/connections/connection';
 import type { LiveConnections } from '../connections/live-connections';
 import { engineWords } from '../model/forms/plain-words';
 import { t } from '../model/l10n';
-import type { RowObject } from '../model/rows/rows';
 import { byName } from '../model/rows/rows';
 import type { ViewContext } from '../view-context';
+import type { DnsEnvironment } from './environment';
 import { askEverywhere } from './everywhere';
 import type { Follower } from './follow';
 import { followAnswer, followTable } from './follow';
@@ -30,7 +28,6 @@ import { resultText } from './model/result';
 import type { Answer, AnswerTable, Asker, Fix, FromPage, OpenResolver, Question, ToPage } from './protocol';
 import type { AnswerWithReplies, AskOptions, Resolver } from './queries';
 import { answerWithoutAsker, askDns, queryContextOf } from './queries';
-import type { RealSwarm } from './real';
 import { compareWithExpected, expectedResolver } from './real';
 import { pageStrings } from './strings';
 import { NameWatch } from './watch';
@@ -38,31 +35,6 @@ import { NameWatch } from './watch';
 const historyKey = 'swarmscope.dns.history';
 const askerKey = 'swarmscope.dns.asker';
 const historyLength = 50;
-
-/** The functions and state that the editor or the website provides to the DNS panel. */
-export interface DnsEnvironment {
-  readonly visible: boolean;
-  readonly readOnly: boolean;
-  readonly opensResolvers: boolean;
-  readonly memory: { get(key: string): unknown; update(key: string, value: unknown): unknown };
-  /** Set while a real swarm is shown. */
-  readonly real?: RealSwarm;
-  start(): Promise<void>;
-  post(message: ToPage): void;
-  /**
-   * Offers the user a command to run on `node`. The editor copies it to the clipboard, and the website types it into a
-   * terminal.
-   */
-  copy(command: string, node?: string): Promise<void>;
-  /** Connects services to a network. Returns false if the user declines. */
-  connect(steps: readonly NetworkStep[]): Promise<boolean>;
-  /** Offers the map's repair of a connection. The website has none. */
-  repair?(connection: TriedConnection): Promise<unknown>;
-  createService(): unknown;
-  /** The website's terminals are always open. */
-  openTerminal?(): unknown;
-  run(command: string, service: RowObject): Promise<unknown>;
-}
 
 export interface OpenTarget {
   /** The DNS query of a connection between services. Its `from` is the client service's name, not a container ID. */

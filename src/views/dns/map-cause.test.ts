@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { english } from '../../formats/message';
 import { openLiveSwarm } from '../connections/testing/live-swarm';
-import type { DnsEnvironment } from './host';
+import type { DnsEnvironment } from './environment';
 import { DnsHost } from './host';
 
 it("the DNS panel gives the map's cause and repair for each broken connection", async () => {

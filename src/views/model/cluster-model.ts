@@ -1,7 +1,6 @@
 import { isEqual } from 'es-toolkit/predicate';
 import type { LabClock } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import type { Era } from '../../simulation/network/eras/era';
 import { eraOfRelease } from '../../simulation/network/eras/era';
 import { AssumedImages } from './assumed-images';
 import type { Change } from './cluster-state';
@@ -50,8 +49,9 @@ export class ClusterModel {
   #state: ModelState = 'stopped';
   #failure = '';
   #swarm = 'inactive';
-  #name = '';
-  #release = '';
+  nodeName = '';
+  /** The era of the displayed swarm, which may differ from the setting. */
+  era = eraOfRelease();
   readonly #time = new SwarmTime();
   #stale = new StaleSet();
   readonly #timer = new RefreshTimer(() => void this.#refresh().catch(() => {}));
@@ -136,15 +136,6 @@ export class ClusterModel {
     return this.#swarm;
   }
 
-  get nodeName(): string {
-    return this.#name;
-  }
-
-  /** Returns the era of the displayed swarm, which may differ from the setting. A real swarm has today's. */
-  get era(): Era {
-    return this.simulated ? eraOfRelease(this.#release) : '1.12';
-  }
-
   get simulated(): boolean {
     return this.#time.clock !== undefined;
   }
@@ -227,6 +218,7 @@ export class ClusterModel {
     this.#retries = 0;
     this.#state = 'stopped';
     this.#time.forgetClock();
+    this.era = '1.12';
     this.#listsOnly = false;
     this.#stale = new StaleSet();
     this.#clear();
@@ -422,8 +414,8 @@ export class ClusterModel {
       if (managerOff) return this.#showManagersOff(managerOff, abort);
       if (!info) return this.#showAllOff(abort);
       if (abort.signal.aborted) return;
-      this.#name = info.Name;
-      this.#release = info.ServerVersion;
+      this.nodeName = info.Name;
+      this.era = eraOfRelease(info.ServerVersion);
       this.#time.takeSystemTime(String(info.SystemTime));
       this.#swarm = swarmStateOf(info.Swarm, !this.simulated && this.objects.nodes.size > 0);
       // Without a leader, the requests below fail or wait.
@@ -502,7 +494,7 @@ export class ClusterModel {
     if (signal.aborted) return;
     const isNewTime = this.#time.takeClock(clock);
     this.#swarm = 'active';
-    this.#name = manager;
+    this.nodeName = manager;
 
     await this.#listStored(managersOff, signal);
     const hasChanged = await this.#stored.readSurvivors(signal);

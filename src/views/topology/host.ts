@@ -259,7 +259,7 @@ export class TopologyHost {
       kind: 'begin',
       strings: pageStrings(),
       real,
-      traces: model.simulated,
+      traces: model.simulated && model.era === '1.12',
       source: this.#environment.openDeclaration && 'swarm',
       ...(empty && { empty }),
     });

@@ -8,7 +8,7 @@ import { stackLabel } from '../../../stack/convert/namespace';
 import { sendSteps } from '../../connections/send-steps';
 import { noConnections } from '../../connections/testing/no-connections';
 import { ClusterModel } from '../../model/cluster-model';
-import type { DnsEnvironment } from '../host';
+import type { DnsEnvironment } from '../environment';
 import { DnsHost } from '../host';
 import type { ToPage } from '../protocol';
 import { readFromPage } from '../protocol';
