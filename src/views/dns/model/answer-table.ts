@@ -19,9 +19,11 @@ export function answerKey({ result, finding }: Pick<PlacedAnswer, 'result' | 'fi
   return JSON.stringify([result, finding.isGood, ends.sort(), [...new Set(finding.causes.map(topicOf))].sort()]);
 }
 
-/** Sorts good answers first, and common ones before rare ones. */
+/** Sorts good answers first, then common ones, then those that lead to more tasks. */
 const usualFirst = (a: readonly PlacedAnswer[], b: readonly PlacedAnswer[]): number =>
-  Number(b[0]!.finding.isGood) - Number(a[0]!.finding.isGood) || b.length - a.length;
+  Number(b[0]!.finding.isGood) - Number(a[0]!.finding.isGood) ||
+  b.length - a.length ||
+  finalTargets(b[0]!.finding).length - finalTargets(a[0]!.finding).length;
 
 /**
  * Folds equal answers into one row. A row differs if one of its services gets a better or more common answer on another
