@@ -162,6 +162,7 @@ function updateContextKeys(
     'swarmscope.state': state,
     'swarmscope.web': !hasMachine,
     'swarmscope.swarm': model.swarm,
+    'swarmscope.oldEra': model.era !== '1.12',
     'swarmscope.real': real !== undefined,
     'swarmscope.file': file !== undefined,
     'swarmscope.guest': guest && file === undefined,

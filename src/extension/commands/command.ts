@@ -18,6 +18,7 @@ import { outageText, whyUnknown } from '../../views/model/status';
 import type { App } from '../app';
 import type { Sender } from '../cluster/logins';
 import { changesSwarm } from '../manifest/commands';
+import { checkEraHas } from '../old-era';
 import { trials } from '../thread/trials';
 import { showError } from '../ui/errors';
 import { notify } from '../ui/notify';
@@ -104,6 +105,7 @@ export function registerAll(app: App, commands: readonly Command[]): void {
         const input = new CommandInput(argument, selection);
         try {
           if (opens) await app.start(true);
+          if (!input.form && !checkEraHas(app, id)) return undefined;
           if (app.real !== undefined && !input.form && changesSwarm(id)) trials.prepare();
           return await run(app, input);
         } catch (error) {

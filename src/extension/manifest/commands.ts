@@ -196,7 +196,7 @@ export const commands = {
   initSwarm: {
     title: ['Create a Swarm', '创建集群'],
     icon: 'rocket',
-    palette: 'swarmscope.swarm && swarmscope.swarm != active && swarmscope.swarm != off',
+    palette: 'swarmscope.swarm && swarmscope.swarm != active && swarmscope.swarm != off && !swarmscope.oldEra',
     changes: 'swarm',
   },
   startOver: { title: ['Start Over…', '重新开始…'], icon: 'debug-restart', enablement: whenSimulated },
@@ -476,7 +476,7 @@ export const commands = {
   storeDown: {
     title: ['Turn Off the Key-Value Store', '关闭键值存储'],
     icon: 'database',
-    enablement: "swarmscope.real != true && config.swarmscope.era != '1.12'",
+    enablement: 'swarmscope.oldEra',
     changes: 'swarm',
     palette: false,
   },

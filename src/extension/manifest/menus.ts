@@ -124,6 +124,7 @@ const topology = "webviewId == 'swarmscope.topology'";
 const mainTrees = 'view =~ /^swarmscope\\.(nodes|services|networks)$/';
 const nodes = 'view == swarmscope.nodes';
 const services = 'view == swarmscope.services';
+const swarmMode = '!swarmscope.oldEra';
 const stackTrees = 'view =~ /^swarmscope\\.(services|stacks)$/';
 const stackRow = `${stackTrees} && viewItem =~ / stack /`;
 const stackEditor = 'swarmscope.stackFile && resourceLangId =~ /^(yaml|dockercompose)$/';
@@ -139,9 +140,9 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'backToNow', when: `${mainTrees} && swarmscope.time == past`, group: 'navigation@0' },
     { command: 'showTimeline', when: `${nodes} && ${whenSimulated}`, group: '1_time@3' },
     { command: 'showConnections', when: services, group: 'navigation@0' },
-    { command: 'createService', when: services, group: 'navigation@1' },
+    { command: 'createService', when: `${services} && ${swarmMode}`, group: 'navigation@1' },
     { command: 'askDns', when: 'view =~ /^swarmscope\\.(services|networks)$/', group: 'navigation@2' },
-    { command: 'diagnose', when: services, group: 'navigation@3' },
+    { command: 'diagnose', when: `${services} && ${swarmMode}`, group: 'navigation@3' },
     { command: 'filterServices', when: `${services} && !swarmscope.servicesFiltered`, group: 'navigation@4' },
     { command: 'clearServiceFilter', when: `${services} && swarmscope.servicesFiltered`, group: 'navigation@4' },
     { command: 'goToService', when: services, group: '1_find@1' },
@@ -159,7 +160,7 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'showEvents', when: trees, group: '8_refresh@0' },
     ...(['createSecret', 'createConfig', 'createVolume'] as const).map((command, index) => ({
       command,
-      when: 'view == swarmscope.data',
+      when: `view == swarmscope.data${command === 'createVolume' ? '' : ` && ${swarmMode}`}`,
       group: `1_create@${index}`,
     })),
     { command: 'refresh', when: trees, group: '8_refresh@1' },
@@ -172,8 +173,8 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'healAll', when: 'view == swarmscope.faults', group: 'navigation@1' },
     { command: 'addFault', when: 'view == swarmscope.faults', group: 'navigation@2' },
     { command: 'addFault', when: `${nodes} && ${whenSimulated}`, group: '6_break@1' },
-    { command: 'runChaos', when: nodes, group: '6_break@3' },
-    { command: 'compareNodes', when: `${nodes} && ${whenSimulated}`, group: '6_break@4' },
+    { command: 'runChaos', when: `${nodes} && ${swarmMode}`, group: '6_break@3' },
+    { command: 'compareNodes', when: `${nodes} && ${whenSimulated} && ${swarmMode}`, group: '6_break@4' },
   ],
   'view/item/context': [
     ...objectMenu(trees, [...objects, ...data]).map(limitToOneRow),

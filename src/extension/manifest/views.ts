@@ -103,7 +103,7 @@ const welcomes: readonly { readonly view: string; readonly when: string; readonl
   },
   {
     view: 'nodes',
-    when: `swarmscope.state == running && ${inNoSwarm} && ${simulated} && config.swarmscope.era == '1.12'`,
+    when: `swarmscope.state == running && ${inNoSwarm} && ${simulated} && !swarmscope.oldEra`,
     contents: [
       'This node is not a manager of a swarm.\n[Create a Swarm](command:swarmscope.initSwarm)\n[Start Over](command:swarmscope.startOver)',
       '该节点不是集群的管理节点。\n[创建集群](command:swarmscope.initSwarm)\n[重新开始](command:swarmscope.startOver)',
@@ -111,10 +111,18 @@ const welcomes: readonly { readonly view: string; readonly when: string; readonl
   },
   {
     view: 'nodes',
-    when: `swarmscope.state == running && ${inNoSwarm} && ${simulated} && config.swarmscope.era != '1.12'`,
+    when: `swarmscope.state == running && ${inNoSwarm} && ${simulated} && swarmscope.oldEra`,
     contents: [
       'Docker has no swarms before version 1.12. Start containers one by one, with docker run.\n[Open Swarm Terminal](command:swarmscope.openSwarmTerminal)\nThe DNS panel shows how they find each other.\n[Ask DNS](command:swarmscope.askDns)',
       'Docker 1.12 之前没有集群：容器需要逐个启动，例如使用 docker run。\n[打开 Swarm 终端](command:swarmscope.openSwarmTerminal)\nDNS 面板说明它们如何互相找到。\n[查询 DNS](command:swarmscope.askDns)',
+    ],
+  },
+  {
+    view: 'services',
+    when: 'swarmscope.state == running && swarmscope.oldEra',
+    contents: [
+      'Services came with Docker 1.12, and this engine is older. The talk’s lessons lead there.\n[Learn…](command:swarmscope.learn)',
+      '服务从 Docker 1.12 开始才有，而此引擎更早。演讲的课程会带你走到那里。\n[学习…](command:swarmscope.learn)',
     ],
   },
   {

@@ -68,8 +68,10 @@ export class DataRows implements RowSource {
 
   roots(): Row[] {
     const labels = { secret: t('Secrets'), config: t('Configs'), volume: t('Volumes') };
+    const { era } = this.model;
     return dataTypes.map((type) => {
-      const failure = this.model.data.failures[type];
+      const failure =
+        era !== '1.12' && type !== 'volume' ? t('not in Docker {0}', era) : this.model.data.failures[type];
       const count = this.model.data.isRead && String(this.#objects(type).length);
       return {
         id: type,

@@ -25,8 +25,8 @@ export class NetworkRows implements RowSource {
 
   roots(): Row[] {
     const networks = this.#model.objects.networks.values().sort((a, b) => byName(a.Name, b.Name) || byName(a.Id, b.Id));
-    const rows = networks.filter((network) => network.Scope === 'swarm').map((network) => this.#network(network));
-    const local = networks.filter((network) => network.Scope !== 'swarm').length;
+    const rows = networks.filter((network) => network.Scope !== 'local').map((network) => this.#network(network));
+    const local = networks.filter((network) => network.Scope === 'local').length;
     return local > 0 ? [...rows, this.#localGroup(local)] : rows;
   }
 
@@ -39,7 +39,7 @@ export class NetworkRows implements RowSource {
     if (row.kind === 'group') {
       return this.#model.objects.networks
         .values()
-        .filter((network) => network.Scope !== 'swarm')
+        .filter((network) => network.Scope === 'local')
         .sort((a, b) => byName(a.Name, b.Name))
         .map((network) => this.#network(network));
     }
@@ -119,7 +119,7 @@ export class NetworkRows implements RowSource {
   }
 
   #network(network: NetworkResource): Row {
-    const local = network.Scope !== 'swarm';
+    const local = network.Scope === 'local';
     const services = this.#attached(network);
     const containers = this.#endpoints(network).length;
     return {
