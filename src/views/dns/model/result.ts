@@ -3,7 +3,13 @@ import type { Answer } from '../protocol';
 import { finalTargets } from './targets';
 
 /** Summarizes a DNS answer in two or three words, for the history list. */
-export function resultText({ finding, outcome, stale, real, question }: Answer): string {
+export function resultText({
+  finding,
+  outcome,
+  stale,
+  real,
+  question,
+}: Pick<Answer, 'finding' | 'outcome' | 'stale' | 'real' | 'question'>): string {
   if (stale) return t('out of date');
   if (real && !real.verdict.isNote) return t('differs');
   if (outcome === 'NXDOMAIN') return t('not found');
@@ -15,6 +21,7 @@ export function resultText({ finding, outcome, stale, real, question }: Answer):
   }
   const ends = finalTargets(finding);
   if (ends.some(({ kind }) => kind === 'old-vip')) return t('old virtual IP');
+  if (ends.length > 0 && ends.every(({ kind }) => kind === 'gone')) return t('stale');
   if (finding?.lack) return t('{0} of {1} tasks', finding.lack.known, finding.lack.all);
   if (finding && !finding.isGood) return ends.length === 0 ? t('no task') : t('has a problem');
   if (ends.length === 0 || question.type === 'PTR') return t('found');
