@@ -8,7 +8,7 @@ import { t } from '../../views/model/l10n';
 import type { StackVariables, SwarmIdentity, Variables } from '../stack-files/variables';
 import { projectVariablesOf } from '../stack-files/variables';
 import type { StackSource } from './files';
-import { baseName, loadFile, originOf } from './files';
+import { baseName, loadDeployable, loadFile, originOf } from './files';
 
 /** Prompts for the source of a stack file's variables on one swarm. Returns false if the user cancels. */
 export async function chooseVariables(
@@ -67,6 +67,10 @@ export async function chooseVariables(
 const titleOf = (stack: StackSource, { name = t('the simulated swarm') }: SwarmIdentity): string =>
   t('Variables to use for the file {0} on {1}', baseName(originOf(stack).file), name);
 
+/** A converted stack can't define its variables before it has the right file of them, which these dialogs ask for. */
+const loadWith = (stack: StackSource, env: Variables['env']) =>
+  loadDeployable(stack, env).catch(async () => ({ env, loaded: await loadFile(stack, env) }));
+
 /** Prompts for each unset variable, and for those in `more`. Returns false if the user cancels. */
 async function enterValues(
   store: StackVariables,
@@ -74,8 +78,9 @@ async function enterValues(
   swarm: SwarmIdentity,
   more: readonly string[],
 ): Promise<boolean> {
-  const { source, env } = await store.of(stack, swarm);
-  const unset = unsetVariables(await loadFile(stack, env), env).map(({ name }) => name);
+  const { source, env: given } = await store.of(stack, swarm);
+  const { loaded, env } = await loadWith(stack, given);
+  const unset = unsetVariables(loaded, env).map(({ name }) => name);
   const values = { ...source.values };
   const names = [...new Set([...unset, ...more])];
   if (names.length === 0)
@@ -111,8 +116,8 @@ export async function settleVariables(
 ): Promise<Variables | undefined> {
   for (;;) {
     const variables = await store.of(stack, swarm);
-    const { env, title, problem } = variables;
-    const loaded = await loadFile(stack, env);
+    const { title, problem } = variables;
+    const { loaded, env } = await loadWith(stack, variables.env);
     const unset = unsetVariables(loaded, env);
     const defaulted = await defaultedIn(loaded, env);
     const open = [...new Set([...unset.map(({ name }) => name), ...defaulted.map(({ variable }) => variable)])];

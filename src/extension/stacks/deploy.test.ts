@@ -452,6 +452,26 @@ it('on a real swarm, Deploy saves the state, waits for a late crash, and its Rev
   expect((await app.client.services.inspect('slow_web')).Spec).toEqual(Spec);
 });
 
+it('a converted stack isn’t asked for the variables that it defines, and its removal names its releases', async () => {
+  const { remove } = await import('./remove');
+  const call = { ...byHand, file: vscode.Uri.file('/here/made.yml'), stack: 'made' };
+  editor.files.set('/here/a.env', 'WORD=plum');
+  editor.files.set(
+    '/here/made.yml',
+    'services: {a: {image: nginx, env_file: $ENV_A}}\nx-variables: {ENV_A: {env_file: a.env}}',
+  );
+  editor.asked.length = 0;
+  editor.answers = ['Deploy'];
+  await deploy(on('prod'), documents, call);
+
+  expect(editor.asked.join()).not.toContain('ENV_A');
+  expect((await app.client.services.inspect('made_a')).Spec.TaskTemplate.ContainerSpec?.Env).toEqual(['WORD=plum']);
+
+  editor.answers = [];
+  await remove(on('prod'), documents, call);
+  expect(editor.asked.at(-1)).toContain('configs (0). Volumes stay. Its releases go too');
+});
+
 it('a program’s deployment to a real swarm is saved too, and what it leaves half way is named and can be reverted', async () => {
   const { rollBack } = await import('./real-deployment');
   const call = { ...byHand, file: vscode.Uri.file('/here/half.yml'), stack: 'half' };

@@ -1,6 +1,8 @@
 import * as vscode from 'vscode';
+import type { ConfigSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { removeStack } from '../../stack';
+import { isReleaseRecord } from '../../stack/releases/labels';
 import { applyChange } from '../../trials/run/prepared/apply';
 import type { Step, Write } from '../../trials/run/prepared/prepare';
 import { prepareChange } from '../../trials/run/prepared/prepare';
@@ -67,14 +69,18 @@ export async function remove(
 }
 
 function removalWarning(steps: readonly Step[]): string {
-  const count = (wanted: string) => steps.filter(({ kind }) => kind === wanted).length;
-  return t(
+  const records = steps.filter(
+    ({ kind, before }) => kind === 'configs' && isReleaseRecord({ Spec: before?.spec as ConfigSpec }),
+  );
+  const count = (wanted: string) => steps.filter((step) => step.kind === wanted && !records.includes(step)).length;
+  const objects = t(
     'This removes its services ({0}), networks ({1}), secrets ({2}) and configs ({3}). Volumes stay.',
     count('services'),
     count('networks'),
     count('secrets'),
     count('configs'),
   );
+  return records.length > 0 ? `${objects} ${t('Its releases go too, so you can’t roll back afterwards.')}` : objects;
 }
 
 async function removeAll(
