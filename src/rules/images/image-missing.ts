@@ -18,6 +18,7 @@ import { diskFull } from '../tasks/disk-full';
 import { withRestart } from '../tasks/given-up';
 import { listNodesOf, rejectionOf } from '../tasks/rejections';
 import { otherPlatform } from '../tasks/start-failed';
+import { noRegistryAuth } from './no-registry-auth';
 import { pullAdvice } from './pull-advice';
 
 export const imageMissing: Cause = {
@@ -32,6 +33,9 @@ export const imageMissing: Cause = {
   page: {
     title: 'A node can’t pull an image',
     what: 'A node rejects tasks because it can’t get their image. Since Docker 29.7, the task has the registry’s own error. Earlier engines report "No such image" for a wrong name, for a missing login and for an unreachable registry alike.',
+    details: [
+      'A service stores the login of its last deployment with `--with-registry-auth`, and no command shows it. Once that token has expired, a registry refuses even a public image. `docker service update --with-registry-auth SERVICE` replaces the login.',
+    ],
     sample: "The image registry.example.com/web:2 of shop_web can't be pulled on node-2.",
     fix: 'Check the name and the tag of the image. For a private image, run `docker login` and deploy with `--with-registry-auth`. Running `docker pull IMAGE` on the node shows the real error.',
     manual: 'doctor.md#problems',
@@ -41,12 +45,17 @@ export const imageMissing: Cause = {
 };
 
 /** `image` stands for a wrong name, and for the errors that don't tell a wrong name from other causes. */
-export type PullError = 'login' | 'limit' | 'unreachable' | 'image';
+export type PullError = 'login' | 'stored-login' | 'limit' | 'unreachable' | 'image';
 
 const quoted = /"[^"]*"|https?:\/\/\S+/g;
 
 /** The first match decides. Docker Hub denies a wrong name just as it denies a missing login. */
 const pullErrors: readonly (readonly [RegExp, PullError])[] = [
+  // Only a login that was sent can be wrong.
+  [
+    /(?:incorrect|invalid) username(?: or |\/)password|token (?:has |is )?expired|bad credentials|HTTP Basic: Access denied/i,
+    'stored-login',
+  ],
   [/No such image|repository does not exist|not found|manifest unknown/i, 'image'],
   [/too ?many ?requests|rate limit/i, 'limit'],
   [/dial tcp|timeout|deadline exceeded|x509|HTTP response to HTTPS|connection reset/i, 'unreachable'],
@@ -70,11 +79,25 @@ function findFailedPull(view: ServiceView): Symptom[] {
 
   const { last, error, nodes, level, evidence } = found;
   const [tagged = ''] = last.Spec.ContainerSpec?.Image?.split('@') ?? [];
+  const kind = pull === 'login' && wasPulledBefore(last, view) ? 'stored-login' : pull;
   const words =
-    pull === 'image'
+    kind === 'image'
       ? missingImage(last, nodes, view)
-      : { message: cannotPull(tagged, view.name, nodes), ...pullAdvice(pull, nodes) };
+      : { message: cannotPull(tagged, view.name, nodes), ...pullAdvice(kind, nodes, view.name) };
   return [withRestart(view, { level, evidence, cause: error, ...words })];
+}
+
+/**
+ * True if a service has run the very image that its registry refuses now, and the registry got a login. Only an image
+ * from a registry has a digest.
+ */
+function wasPulledBefore({ Spec, Status }: Task, { slots }: ServiceView): boolean {
+  const image = Spec.ContainerSpec?.Image ?? '';
+  if (!image.includes('@') || isProvenBy(noRegistryAuth, Status.Err ?? '')) return false;
+
+  return slots.some(({ tasks }) =>
+    tasks.some((task) => hadContainer(task) && task.Spec.ContainerSpec?.Image === image),
+  );
 }
 
 const cannotPull = (tagged: string, name: string, nodes: string): Message =>

@@ -16,6 +16,11 @@ it.each([
   [`Head "${manifest}": denied`, 'login'],
   [`Head "${manifest}": no basic auth credentials`, 'login'],
   [`${resolving}: unexpected status from HEAD request to ${manifest}: 403 Forbidden`, 'login'],
+  ['unauthorized: incorrect username or password', 'stored-login'],
+  [
+    'pull access denied for app, repository does not exist: denied: Your authorization token has expired',
+    'stored-login',
+  ],
   ['toomanyrequests: You have reached your pull rate limit', 'limit'],
   [`${resolving}: unexpected status from HEAD request to ${manifest}: 429 Too Many Requests`, 'limit'],
   ['Get "https://localhost:5000/v2/": dial tcp 127.0.0.1:5000: connect: connection refused', 'unreachable'],

@@ -192,7 +192,7 @@ function pullFaults(swarm: Observation): Sign[] {
       ?.some((other) => isRunning(other) && Date.parse(other.CreatedAt) > Date.parse(CreatedAt));
   const refusedOn = (node: Node) =>
     (tasksByNode(swarm).get(node.ID) ?? []).filter(
-      (task) => pullErrorIn(task.Status.Err ?? '') === 'login' && !isOvertaken(task),
+      (task) => pullErrorIn(task.Status.Err ?? '')?.endsWith('login') && !isOvertaken(task),
     );
 
   const faulty = nodes.filter((node) => has(node, ignoredLocalImage) && refusedOn(node).length > 0);

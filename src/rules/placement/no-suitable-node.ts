@@ -6,7 +6,7 @@ import { compareNatural } from '../../formats/natural';
 import { formatCpus, formatSize } from '../../formats/size';
 import { quoteIfNeeded } from '../../formats/words';
 import type { Advice, SpecChange } from '../../observation/fixes';
-import { changeFix, localSources, unpinFix, writtenSources } from '../../observation/fixes';
+import { changeFix, localSources, restartFix, unpinFix, writtenSources } from '../../observation/fixes';
 import { hadContainer } from '../../observation/history/tasks';
 import { labelCommand, lostLabels, successorOf } from '../../observation/nodes';
 import { byID, isDown, nodeNameOf, tasksByNode } from '../../observation/observation';
@@ -47,6 +47,7 @@ export const noSuitableNode: Cause = {
     rule: 'A node must be active and ready, satisfy all constraints, and have enough free CPUs and memory.',
     details: [
       'In a running swarm, `doctor` names the requirement that no available node meets, such as a constraint, a reservation or a host port.',
+      'The task’s error may be out of date, so `doctor` tests each node as it is now. If one fits, the scheduler has forgotten the task, as it does when a service is updated while its only node is away. `docker service update --force SERVICE` replaces that task.',
       '`doctor` suggests removing a constraint, or allowing more replicas on a node, only if that neither separates a task from its data nor lets two tasks write the same files.',
     ],
     sample: 'A task of shop_web is pending: no node has enough memory.',
@@ -127,6 +128,13 @@ const identifyNodeFix = ({ fix, command }: Obstacle): string | undefined =>
 
 function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candidate[], view: ServiceView): Obstacle {
   const { service, name, wanted, swarm } = view;
+  const fitting = findFittingNode(task, candidates, view);
+  if (fitting) {
+    const fix = say('The task’s error is out of date. Force an update, so that the scheduler gets a new task.');
+    const reason = say('{0} fits now, but the scheduler hasn’t tried again', hostnameOf(fitting));
+    return { reason, evidence: [], ...restartFix(view, fix) };
+  }
+
   const constraints = task.Spec.Placement?.Constraints;
   for (const { node } of candidates) {
     const successor = nodeMeetsConstraints(constraints, node) && successorOf(node, swarm);
@@ -206,6 +214,13 @@ function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candid
   }
   const short = candidates.filter((candidate) => candidate.failed.size === 1 && candidate.failed.has('Resource'));
   return shortage(task, needs, short, view) ?? other;
+}
+
+/** Returns a node that surely takes a task. That needs all tasks' reservations, and we don't read cluster volumes. */
+function findFittingNode(task: Task, candidates: readonly Candidate[], { swarm }: ServiceView): Node | undefined {
+  if (!swarm.tasks || task.Spec.ContainerSpec?.Mounts?.some(({ Type }) => Type === 'cluster')) return undefined;
+
+  return candidates.find(({ failed }) => failed.size === 0)?.node;
 }
 
 function nodeFix({ name }: ServiceView, fix: Message, { ID }: Node, change: NodeChange): Advice {
