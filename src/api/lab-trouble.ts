@@ -17,6 +17,7 @@ export type Trouble =
   | ({ readonly kind: 'gossip-port-closed' } & NodePair)
   | ({ readonly kind: 'esp-blocked'; readonly network: string } & NodePair)
   | ({ readonly kind: 'large-packets'; readonly network: string; readonly largest: number } & NodePair)
+  | { readonly kind: 'advertised-address'; readonly node: string; readonly address: string }
   | { readonly kind: 'checksum-offload'; readonly node: string }
   | { readonly kind: 'no-ipvs'; readonly node: string }
   | { readonly kind: 'idle-timeout'; readonly service: string; readonly seconds: number; readonly isDropped?: boolean }

@@ -414,6 +414,10 @@ export const cutSeparates = ({ node, from }: Pick<LabCut, 'node' | 'from'>, a: s
 /** The file in which a machine keeps its `iptables` rules until it loses power. */
 export const iptablesRulesFile = '/run/iptables/filter';
 
+/** Where a wrongly advertised address is: on a router with NAT, on a VPN, or on the node's own bridge. */
+export const addressPlaces = ['nat', 'vpn', 'docker0'] as const;
+export type AddressPlace = (typeof addressPlaces)[number];
+
 /** Body of `POST /lab/faults`: the fault to inject. Nodes are named by host name or node ID. */
 export type LabFaultRequest =
   /**
@@ -423,6 +427,8 @@ export type LabFaultRequest =
   | { readonly kind: 'node down'; readonly node: string; readonly engine?: 'stopped' | 'killed' }
   | LabCut
   | LabPacketLimit
+  /** A fault: the node advertises an address at which no overlay packet reaches it. */
+  | { readonly kind: 'wrong address'; readonly node: string; readonly place: AddressPlace }
   /** A fault: the node's network card computes wrong checksums for VXLAN, until `ethtool` turns offloading off. */
   | { readonly kind: 'checksum offload'; readonly node: string }
   /**

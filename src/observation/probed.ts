@@ -10,10 +10,11 @@ export const probeLabel = 'swarmscope.probe';
 export const probeLifetime = 180;
 
 /**
- * The reasons why a path between two nodes fails: a failed probe step, wrong checksums if a ping gets through, or, if
- * only encrypted packets are lost, a firewall (`esp`) or incompatible engine versions.
+ * The reasons why a path between two nodes fails: a failed probe step, wrong checksums if a ping gets through, the
+ * nodes' advertised addresses, or, if only encrypted packets are lost, a firewall (`esp`) or incompatible engine
+ * versions.
  */
-export const pathFailures = ['name', 'small', 'checksum', 'esp', 'engines', 'large'] as const;
+export const pathFailures = ['name', 'small', 'address', 'checksum', 'esp', 'engines', 'large'] as const;
 
 /** Paths that fail alike, and the node that they have in common. */
 export interface BrokenPaths {

@@ -1,4 +1,5 @@
 import type { DnsReply, LabFaultRequest, LabPlane, Trouble } from '../api';
+import { addressPlaces } from '../api';
 import { EngineClient } from '../client/engine-client';
 import type { LabClient, LabResetKind } from '../client/lab-client';
 import { HttpTransport } from '../client/node/http-transport';
@@ -89,6 +90,13 @@ export async function runLabCommand(engine: EngineClient, words: readonly string
         largest: Number(rest[1] ?? 1_400),
       });
       return;
+    case 'advertise': {
+      const node = hostname(need('a node'));
+      const place = addressPlaces.find((known) => known === rest[1]);
+      if (!place) throw new UsageError(`lab advertise: give a node and one of ${addressPlaces.join(', ')}`);
+      await client.addFault({ kind: 'wrong address', node, place });
+      return;
+    }
     case 'offload':
       await client.addFault({ kind: 'checksum offload', node: hostname(need('a node')) });
       return;

@@ -5,6 +5,7 @@ import {
   badOption,
   concurrentUpdate,
   fixedSetting,
+  joinFailed,
   nameTaken,
   notAManager,
   notAttachable,
@@ -12,6 +13,8 @@ import {
   objectInUse,
   refusedAttachment,
   refusedNetwork,
+  swarmRefused,
+  unclearAddress,
   unknownObject,
 } from './commands/refusals';
 import { brokenConnection } from './connections/broken-connection';
@@ -62,6 +65,7 @@ import { neededName } from './names/name';
 import { nameMissing } from './names/name-missing';
 import { needsAllTasks } from './names/needs-all-tasks';
 import { noSharedNetwork } from './names/no-shared-network';
+import { outsideNameServer } from './names/outside-name-server';
 import { ownLocalhost } from './names/own-localhost';
 import { ownNameTooLate } from './names/own-name-too-late';
 import { poorHostName } from './names/poor-host-name';
@@ -69,6 +73,7 @@ import { searchSkipped } from './names/search-skipped';
 import { staleAlias } from './names/stale-alias';
 import { staleRecord } from './names/stale-record';
 import { unknownName } from './names/unknown-name';
+import { advertisedAddress } from './networks/advertised-address';
 import { badSubnet } from './networks/bad-subnet';
 import { checksumOffload } from './networks/checksum-offload';
 import { dataPortClosed } from './networks/data-port-closed';
@@ -313,6 +318,7 @@ export const families = {
     ambiguousName,
     poorHostName,
     searchSkipped,
+    outsideNameServer,
     ownNameTooLate,
     badNameServer,
     staleRecord,
@@ -402,6 +408,7 @@ export const families = {
     ignoredNetworkEdit,
     nodeUnreachable,
     dataPortClosed,
+    advertisedAddress,
     gossipPortClosed,
     espBlocked,
     largePackets,
@@ -482,6 +489,9 @@ export const families = {
   commands: [
     notAttachable,
     notAManager,
+    unclearAddress,
+    swarmRefused,
+    joinFailed,
     nameTaken,
     unknownObject,
     objectInUse,

@@ -1,4 +1,5 @@
 // Each symptom with the causes that can have it, the most usual one first.
+
 import type { Cause, UsualSymptom } from './cause';
 import type { Answer } from './connection-symptom';
 import { connectionDropped, idleTimeout } from './connections/idle-timeout';
@@ -8,11 +9,13 @@ import { answerStalls, slowServer } from './connections/slow-server';
 import { noRegistryAuth } from './images/no-registry-auth';
 import { ignoredName } from './names/ignored-name';
 import { noSharedNetwork, unresolvedName } from './names/no-shared-network';
+import { outsideNameServer } from './names/outside-name-server';
 import { ownLocalhost } from './names/own-localhost';
 import { ownNameTooLate } from './names/own-name-too-late';
 import { searchSkipped } from './names/search-skipped';
 import { staleRecord } from './names/stale-record';
 import { unknownName } from './names/unknown-name';
+import { advertisedAddress } from './networks/advertised-address';
 import { checksumOffload } from './networks/checksum-offload';
 import { connectionTimesOut, dataPortClosed, requestHangs } from './networks/data-port-closed';
 import { espBlocked } from './networks/esp-blocked';
@@ -21,11 +24,13 @@ import { largePackets } from './networks/large-packets';
 import { noIpvs } from './networks/no-ipvs';
 import { subnetFull } from './networks/subnet-full';
 import { subnetHidesAddress } from './networks/subnet-hides-address';
+import { subnetOverlap } from './networks/subnet-overlap';
 import { vipFailed } from './networks/vip-failed';
 import { noSuitableNode, notStarting } from './placement/no-suitable-node';
 import { loopbackOnly } from './ports/loopback-only';
 import { badGateway, connectionFails, connectionRefused, portNotServed } from './ports/port-not-served';
 import { cachedAddress } from './routes/cached-address';
+import { hiddenClient, meshAddressRefused } from './routes/hidden-client';
 import { misplacedLabels, notFound } from './routes/misplaced-labels';
 import { missingPortLabel } from './routes/missing-port-label';
 import { noRoute } from './routes/no-route';
@@ -34,6 +39,7 @@ import { outdatedTaskList } from './routes/outdated-task-list';
 import { proxyError } from './routes/proxy-error';
 import { proxyHealthCheck } from './routes/proxy-health-check';
 import { gatewayTimeout, wrongNetwork } from './routes/wrong-network';
+import { containerFails, startFailed } from './tasks/start-failed';
 
 export interface ListedSymptom extends UsualSymptom {
   /** Set for the symptom of a connection. Each of its causes has a `test`. */
@@ -48,11 +54,12 @@ const ofNames = [
   ownNameTooLate,
   noTask,
   gossipPortClosed,
-  searchSkipped,
+  outsideNameServer,
   noWayOut,
+  searchSkipped,
 ];
 const ofListeners = [portNotServed, loopbackOnly, ownLocalhost, noIpvs];
-const ofTunnels = [dataPortClosed, espBlocked, checksumOffload];
+const ofTunnels = [dataPortClosed, advertisedAddress, checksumOffload, espBlocked];
 /** The address leads to no task that the client can reach. */
 const ofAddresses = [
   staleRecord,
@@ -67,8 +74,13 @@ const ofAddresses = [
 const ofTimeouts = [...ofTunnels, ...ofAddresses, vipFailed, noWayOut];
 const ofStalls = [slowServer, largePackets, idleTimeout];
 
+/** The causes that concern a host outside the swarm. */
+export const outsideCauses: readonly Cause[] = [outsideNameServer, noWayOut, searchSkipped, largePackets];
+
 /** The first symptom whose text matches counts, so the vague ones come last. */
 export const symptoms: readonly ListedSymptom[] = [
+  { ...containerFails, causes: [startFailed, subnetOverlap, subnetFull] },
+  { ...meshAddressRefused, causes: [hiddenClient] },
   { ...unresolvedName, answer: 'unresolved', causes: ofNames },
   { ...connectionRefused, answer: 'refused', causes: [...ofListeners, ...ofAddresses] },
   { ...answerStalls, answer: 'stalled', causes: ofStalls },

@@ -5,6 +5,8 @@ import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, orInEditor, say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
+import type { AdvertisedAddresses } from '../../observation/advertised';
+import { findAdvertisedAddresses } from '../../observation/advertised';
 import { LogReader, logRequestOf, textsOf } from '../../observation/logs';
 import { restartLosesQuorum } from '../../observation/nodes';
 import type { Observation } from '../../observation/observation';
@@ -39,6 +41,7 @@ export interface ProbePlan {
   readonly leftOut: readonly string[];
   /** True if the swarm loses its quorum when a manager restarts. */
   readonly needsEveryManager: boolean;
+  readonly advertised: AdvertisedAddresses;
 }
 
 export interface Matrix {
@@ -93,7 +96,8 @@ export function planProbe(
   const leftOut = swarm.nodes.filter((node) => !fits(node)).map(hostnameOf);
   const port = swarm.self?.Cluster?.DataPathPort || 4789;
   const needsEveryManager = restartLosesQuorum(swarm);
-  return { name: newRunName(), image, nodes, network, port, published, leftOut, needsEveryManager };
+  const advertised = findAdvertisedAddresses(swarm);
+  return { name: newRunName(), image, nodes, network, port, published, leftOut, needsEveryManager, advertised };
 }
 
 /** Throws unless a network has addresses for the tasks, for the balancers of new nodes, and for the virtual IP. */

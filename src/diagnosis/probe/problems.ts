@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
+import { findAddressClash } from '../../observation/advertised';
 import type { BrokenPaths } from '../../observation/probed';
 import { pathFailures } from '../../observation/probed';
 import type { SwarmProblem } from '../../observation/swarm-problem';
@@ -47,12 +48,16 @@ function findBrokenPaths(
         {
           ends: [from, to],
           failure: cell === 'small' ? ofLoss : cell,
+          clash: findAddressClash(plan.advertised, from, to),
           isPinged: ping !== undefined,
           isSeen: cell === cells[row]![column],
         },
       ];
     }),
   );
+  // One working path shows that addresses of different kinds can reach each other here.
+  const isRouted = ways.some(({ failure, clash }) => clash && failure === 'ok');
+
   return pathFailures.flatMap((step) => {
     const groups: BrokenPaths[] = [];
     let failed = ways.filter(({ failure }) => failure === step);
@@ -73,13 +78,18 @@ function findBrokenPaths(
           ? say('between {0} and the other nodes', hostnameOf(node))
           : say('between {0} and {1}', hostnameOf(node), peers);
       const seen = own.filter(({ isSeen }) => isSeen).map(({ ends }) => ends.map(hostnameOf).join(' → '));
+      const mayBeAddress = step === 'small' && !isRouted && own.every(({ clash }) => clash);
+      const clash = mayBeAddress ? own[0]?.clash : undefined;
       groups.push({
-        failure: step,
+        failure: clash ? 'address' : step,
         node,
         isPinged: own.some(({ isPinged }) => isPinged),
         where: [where],
         subject: isEverywhere ? theSwarm : aboutNode(node),
-        evidence: [say('The network probe failed between these nodes: {0}', shortList(seen, 6))],
+        evidence: [
+          say('The network probe failed between these nodes: {0}', shortList(seen, 6)),
+          ...(clash ? [clash] : []),
+        ],
       });
       failed = isEverywhere ? [] : failed.filter(({ ends }) => !ends.includes(node));
     }

@@ -50,7 +50,7 @@ export async function explain(args: readonly string[]): Promise<number> {
   const isOnSwarm = (values.context ?? values.host) !== undefined;
   if (isOnSwarm && all.has(code)) throw new UsageError('--context and --host need an error, not a code');
 
-  const page = all.get(code) ?? explainError(asked) ?? explainSymptom(asked);
+  const page = all.get(code) ?? explainError(asked) ?? explainSymptom(asked, values.all);
   if (!page && !/\s/.test(code))
     throw new UsageError(
       `'${code}' isn't a code${didYouMean(code, [...all.keys()])}\nRun 'swarmscope explain' for a list of codes`,

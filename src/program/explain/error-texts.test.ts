@@ -91,13 +91,24 @@ it.each([
   ['Error: Connection terminated unexpectedly', /^[^-]*- `idle-timeout/s],
   ['Health check exceeded timeout (5s)', /^A health check fails/],
   ['error creating vxlan interface: file exists', /ip link del/],
+  ['Error response from daemon: Timeout was reached before node joined', /^A node can’t join/],
+  ['could not choose an IP address to advertise since this system has multiple addresses', /--advertise-addr/],
+  ['starting container failed: error setting up the sandbox', /^[^-]*- `start-failed/s],
+  ['starting container failed: Pool overlaps with other one on this address space', /Code: `subnet-overlap`/],
+  ['getaddrinfo EAI_AGAIN hooks.payments.example.com', /^[^-]*- `outside-name-server/s],
+  ['dial tcp: lookup api.example.de on 127.0.0.11:53: server misbehaving', /^[^-]*- `outside-name-server/s],
+  ['getaddrinfo ENOTFOUND tasks.web', /^[^-]*- `no-shared-network/s],
+  ['getaddrinfo ENOTFOUND db.backend', /^[^-]*- `no-shared-network/s],
+  ['connect ETIMEDOUT 93.184.216.34:443', /^[^-]*- `no-way-out/s],
   ['requests hang', /^A connection hangs/],
 ])('explain answers "%s" with the cause that it proves, or with those of its symptom', async (text, page) => {
   expect((await run(explain, text)).out).toMatch(page);
 });
 
 it.each([
-  'Error response from daemon: Timeout was reached before node joined',
+  'Error: incorrect username or password',
+  'access forbidden by rule, client: 198.51.100.7, server: shop.test',
+  'open /run/secrets/kubernetes.io/serviceaccount/token: no such file or directory',
   'npm ERR! 404 Not Found - GET https://packages.example.com/expres',
   'listen tcp :8080: bind: address already in use',
   'config file not found',

@@ -136,3 +136,45 @@ export const refusedAttachment: Cause = {
     fix: 'List its networks with `docker inspect`. To change a service’s aliases, pass `--network-rm` and `--network-add` in one update. A container needs to be created again for another network mode.',
   },
 };
+
+export const unclearAddress: Cause = {
+  code: 'unclear-address',
+  errorTexts: [
+    /could not choose an IP address to advertise|could not find the system's IP address|interface \S+ has more than one IPv[46] address/i,
+    /must specify a listening address because|(?:advertise|data path) address must be a non-zero IP address/i,
+    /failed to listen on remote API address: .*cannot assign requested address/i,
+  ],
+  page: {
+    title: 'Docker can’t choose the node’s address',
+    what: '`docker swarm init` and `docker swarm join` need the address at which the other nodes reach this one. The machine has several, or it doesn’t have the one that you gave.',
+    fix: 'Pass `--advertise-addr` with an address that `ip address` lists, on a network that all nodes are in. Don’t take that of `docker0`, or a public one that only your router has.',
+    manual: 'network-troubles.md#between-nodes',
+  },
+};
+
+export const swarmRefused: Cause = {
+  code: 'swarm-refused',
+  errorTexts: [
+    /This node is already part of a swarm|daemon configuration is incompatible with swarm mode/i,
+    /failed to listen on remote API address: .*address already in use/i,
+  ],
+  page: {
+    title: 'This engine can’t start or join a swarm',
+    what: 'An engine is in one swarm at most, and a join that has failed may still count. Swarm mode also doesn’t work with `live-restore`, and a manager needs port 2377.',
+    fix: 'See with `docker info` whether the engine is in the swarm that you want. If it isn’t, run `docker swarm leave`; on the last manager, that deletes the swarm’s services. Otherwise remove `live-restore` from `daemon.json`, or free the port.',
+  },
+};
+
+export const joinFailed: Cause = {
+  code: 'join-failed',
+  errorTexts: [
+    /Timeout was reached before node (?:was )?joined|while dialing:? dial tcp \S+:2377/i,
+    /invalid join token|A valid join token is necessary|remote CA does not match fingerprint/i,
+  ],
+  page: {
+    title: 'A node can’t join the swarm',
+    what: 'The node doesn’t reach a manager on port 2377/tcp, or its token isn’t a current one of that swarm. After the first contact, it calls the address that the manager advertises, which may differ from the one in your command.',
+    fix: 'Copy the command from `docker swarm join-token worker`, and test its address from the new node with `nc -zv ADDRESS 2377`. Run `docker swarm leave` there before you try again.',
+    manual: 'network-troubles.md#between-nodes',
+  },
+};

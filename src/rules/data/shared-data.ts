@@ -32,6 +32,7 @@ import { listServiceData, programOf } from './service-data';
 
 export const sharedData: Cause = {
   code: 'shared-data',
+  errorTexts: [/Unable to lock \.\/ibdata1|DBPathInUse: |Can't lock aria control file/],
   level: 'harm',
   mayExplainFailure: true,
   inFiles: checkWriters,

@@ -9,6 +9,7 @@ import type { Cause, TroubleOf } from '../cause';
 import type { LocatedSymptom, Verdict } from '../connection-symptom';
 import type { ExaminedSwarm, Sign } from '../in-swarm';
 import { withLostNames } from '../nodes/engine-fault';
+import { suspectAddressOf } from './advertised-address';
 import { testPaths } from './between-nodes';
 import { describePaths } from './probe-signs';
 
@@ -18,6 +19,7 @@ export const gossipPortClosed: Cause = {
   // Applications use the library memberlist too, so only the engine's own form of its lines counts.
   errorTexts: [
     /msg="memberlist: (?:Failed fallback|Was able to (?:connect to|reach))|Error in joining gossip cluster/i,
+    /\bbulk sync to node \w+ (?:timed out|failed)|msg="Failed to join memberlist/i,
   ],
   page: {
     title: 'A node doesn’t learn the names of other nodes’ tasks',
@@ -32,13 +34,19 @@ export const gossipPortClosed: Cause = {
     fix: fixGossipPortClosed,
   },
   layer: 'gossip',
-  inSwarm: (swarm) => findGossipGaps(swarm).filter(isCutOff).map(describeGossipGap),
+  inSwarm: findCutOffNodes,
   inProbe: (probed) =>
     describePaths(probed, 'name', ({ node, where }) => ({
       message: say("Names don't resolve {0}: gossip traffic doesn't get through.", where),
       ...gossipFix(node),
     })),
 };
+
+function findCutOffNodes(swarm: ExaminedSwarm): Sign[] {
+  return findGossipGaps(swarm)
+    .filter(isCutOff)
+    .map((gap) => describeGossipGap({ ...gap, evidence: [...gap.evidence, ...suspectAddressOf(gap.node, swarm)] }));
+}
 
 function fixGossipPortClosed(): Message {
   return say('Open 7946/tcp and 7946/udp between all nodes, for example: ufw allow 7946');

@@ -5,12 +5,24 @@ import type { StackView } from '../../stack/checks/stack-view';
 import { commandAndEnvText } from '../../stack/checks/watchers';
 import { traefikPairsOf } from '../../stack/proxies/pairs';
 import type { Path } from '../../stack/yaml/values';
-import type { Cause, TroubleOf } from '../cause';
+import type { Cause, TroubleOf, UsualSymptom } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
 
+/** nginx also logs this for a path that it denies to everybody, so the line proves nothing. */
+export const meshAddressRefused: UsualSymptom = {
+  title: 'A server refuses a client with an address of the routing mesh',
+  text: /access forbidden by rule, client: 10\.(?:0|255)\.0\.\d/,
+  manual: 'network-troubles.md#virtual-ips-and-the-routing-mesh',
+};
+
 export const hiddenClient: Cause = {
   code: 'hidden-client',
+  // Traefik and Apache refuse an address of the default ingress network.
+  errorTexts: [
+    /Rejecting IP 10\.(?:0|255)\.0\.\d|"10\.(?:0|255)\.0\.\d+\\?" matched none of the trusted IPs/,
+    /\[client 10\.(?:0|255)\.0\.\d+:\d+\] AH01630/,
+  ],
   whileRunning: 'harms-requests',
   inFiles: checkAllowLists,
   page: {

@@ -2,6 +2,7 @@ import type { Cause } from '../cause';
 
 export const redirectLoop: Cause = {
   code: 'redirect-loop',
+  errorTexts: [/ERR_TOO_MANY_REDIRECTS|Maximum \(\d+\) redirects followed/],
   connectionResult: 'fails',
   page: {
     title: 'A route redirects in a loop',

@@ -29,6 +29,7 @@ import { proxyError } from './proxy-error';
 
 export const badTraefikSetting: Cause = {
   code: 'traefik-setting',
+  errorTexts: [/field not found, node: /],
   leadsTo: proxyError,
   whileRunning: 'harms-requests',
   inFiles: checkSettings,

@@ -13,6 +13,10 @@ import type { FileFacts } from '../in-files';
 
 export const missingSecret: Cause = {
   code: 'missing-secret',
+  // Kubernetes keeps its files in folders there.
+  errorTexts: [
+    /\/run\/secrets\/[\w.-]+['"]?: no such file|no such file or directory(?::|, open) '\/run\/secrets\/[\w.-]+'/i,
+  ],
   level: 'harm',
   mayExplainFailure: true,
   inFiles: checkSecretFiles,

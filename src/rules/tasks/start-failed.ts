@@ -8,7 +8,7 @@ import { buildTargets, nodePlatform } from '../../observation/platforms';
 import type { ServiceView } from '../../observation/slots';
 import { fullNetworkOf, subnetsOf } from '../../observation/subnets';
 import { vxlanIDList } from '../../simulation/swarm/allocator/networks';
-import type { Cause } from '../cause';
+import type { Cause, UsualSymptom } from '../cause';
 import { isProvenBy } from '../cause';
 import type { Symptom } from '../in-swarm';
 import { explainOverlap, subnetOverlap } from '../networks/subnet-overlap';
@@ -23,6 +23,13 @@ export const otherPlatform =
 export const failedMount =
   /invalid mount config(?!.*bind source)|error while mounting volume|failed to mount local volume/i;
 const leftoverInterface = /error creating vxlan interface: file exists/i;
+
+/** The engine puts these words before any error of a container's start. */
+export const containerFails: UsualSymptom = {
+  title: 'The engine can’t start a container',
+  text: /starting container failed|OCI runtime create failed|failed to create (?:shim )?task/i,
+  manual: 'doctor.md#problems',
+};
 
 export const startFailed: Cause = {
   code: 'start-failed',

@@ -9,6 +9,8 @@ export interface Underlay {
   areConnected(a: string, b: string, plane?: LabPlane): boolean;
   cardOf(node: string): NetworkCard;
   dataPathPortOf(node: string): number;
+  /** Returns the address that a node advertises, if no overlay packet reaches it there. */
+  wrongAddressOf(node: string): string | undefined;
   /** Returns the seconds after which the balancer in a namespace forgets an idle connection. */
   idleLimitOf(node: string, namespace: string): number;
 }
@@ -27,6 +29,7 @@ export class DataPlane {
     areConnected: () => true,
     cardOf: () => ({}),
     dataPathPortOf: () => vxlanPort,
+    wrongAddressOf: () => undefined,
     idleLimitOf: () => ipvsTimeout,
   };
 

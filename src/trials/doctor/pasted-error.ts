@@ -10,6 +10,7 @@ import { causesOfError, symptomOfError } from '../../rules/codes';
 import type { Answer, ConnectionSymptom } from '../../rules/connection-symptom';
 import type { ExaminedSwarm } from '../../rules/in-swarm';
 import { notStarting } from '../../rules/placement/no-suitable-node';
+import { containerFails } from '../../rules/tasks/start-failed';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import { LoggedSwarm } from '../connections/logs/logged-swarm';
 import { isStandIn, withStandIns } from '../connections/manager/stand-ins';
@@ -86,7 +87,8 @@ function guessClients(symptom: ConnectionSymptom, swarm: ExaminedSwarm): Service
 async function findInReport(text: string, options: PastedOptions): Promise<PastedResult[]> {
   const proven = causesOfError(text);
   const codes = (proven.length > 0 ? proven : (symptomOfError(text)?.causes ?? [])).map(({ code }) => code);
-  const isOfProxy = proven.length === 0 && symptomOfError(text)?.title !== notStarting.title;
+  const isOfTask = [notStarting, containerFails].some(({ title }) => title === symptomOfError(text)?.title);
+  const isOfProxy = proven.length === 0 && !isOfTask;
   const { problems } = await fullReport(options);
 
   return problems.flatMap((problem): PastedResult[] => {

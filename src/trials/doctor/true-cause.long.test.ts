@@ -31,19 +31,23 @@ it('never rules out the true cause, confirms no other, and names it first in 8 o
   expect(first / (codes.length * seeds.length)).toBeGreaterThanOrEqual(0.8);
 }, 300_000);
 
-it.each<Fault>(['data-port-closed', 'esp-blocked', 'checksum-offload', 'large-packets', 'no-ipvs'])(
-  'a probe leaves %s as the only cause',
-  async (fault) => {
-    for (const seed of [0, 5]) {
-      const faulty = await buildFaultySwarm(fault, seed);
-      const { report, swarm } = await examineFaults(faulty);
-      const plan = planProbe(swarm, { network: 'inner' });
-      const probed = await probeCopy({ plan, host, state: await faulty.client.lab.state() });
+it.each<Fault>([
+  'data-port-closed',
+  'advertised-address',
+  'esp-blocked',
+  'checksum-offload',
+  'large-packets',
+  'no-ipvs',
+])('a probe leaves %s as the only cause', async (fault) => {
+  for (const seed of [0, 5]) {
+    const faulty = await buildFaultySwarm(fault, seed);
+    const { report, swarm } = await examineFaults(faulty);
+    const plan = planProbe(swarm, { network: 'inner' });
+    const probed = await probeCopy({ plan, host, state: await faulty.client.lab.state() });
 
-      expect(listNamedCauses(withProbe(report, probed))).toEqual({ confirmed: [fault], possible: [] });
-    }
-  },
-);
+    expect(listNamedCauses(withProbe(report, probed))).toEqual({ confirmed: [fault], possible: [] });
+  }
+});
 
 it.each(seeds)('names no cause in the sound swarm of seed %i', async (seed) => {
   const { report } = await examineFaults(await buildFaultySwarm('none', seed));

@@ -1,4 +1,5 @@
 import type { LabFaultRequest, LabPlane } from '../../../api';
+import { addressPlaces } from '../../../api';
 import { EngineError } from '../http';
 
 /** Resolves the nodes and containers that a fault request names. Both methods throw 404 for unknown names. */
@@ -47,6 +48,11 @@ export function checkFault(request: unknown, names: FaultTargets): LabFaultReque
         largest: Math.floor(readNumberField(given, 'largest', 200, 65_535)),
         ...(way && { way }),
       };
+    }
+    case 'wrong address': {
+      const place = addressPlaces.find((known) => known === given.place);
+      if (!place) throw new EngineError(400, `place must be one of ${addressPlaces.join(', ')}`);
+      return { kind: 'wrong address', node: node(), place };
     }
     case 'checksum offload':
     case 'no ipvs':

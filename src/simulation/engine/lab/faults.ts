@@ -125,6 +125,7 @@ export class Faults {
     if (a === b || this.#faults.size === 0) return true;
     return this.list().every((fault) => {
       if (fault.kind === 'cut' && this.#closes(fault, plane)) return !cutSeparates(fault, a, b);
+      if (fault.kind === 'wrong address' && plane === 'data') return !cutSeparates(fault, a, b);
       if (fault.kind === 'partition' && affectsPlane(fault.plane, plane))
         return sideOf(fault.groups, a) === sideOf(fault.groups, b);
       return true;
@@ -133,9 +134,19 @@ export class Faults {
 
   /** Lists the nodes that are cut off from all others on a plane, or physically if no plane is given. */
   cutOff(plane?: LabPlane): readonly string[] {
-    return this.list().flatMap((fault) =>
-      fault.kind === 'cut' && !fault.from && this.#closes(fault, plane) ? [fault.node] : [],
-    );
+    return this.list().flatMap((fault) => {
+      if (fault.kind === 'wrong address') return plane === 'data' ? [fault.node] : [];
+      return fault.kind === 'cut' && !fault.from && this.#closes(fault, plane) ? [fault.node] : [];
+    });
+  }
+
+  /** Returns the address that a fault makes a node advertise. It ends like the machine's own. */
+  wrongAddressOf(node: string): string | undefined {
+    const fault = this.list().findLast((one) => one.kind === 'wrong address' && one.node === node);
+    if (fault?.kind !== 'wrong address') return undefined;
+
+    const host = this.#cluster.machine(node).address.split('.').at(-1);
+    return { nat: `203.0.113.${host}`, vpn: `100.64.0.${host}`, docker0: '172.17.0.1' }[fault.place];
   }
 
   cutLinks(plane: LabPlane): readonly (readonly [string, string])[] {
@@ -235,6 +246,7 @@ export class Faults {
         areConnected: (a, b, plane) => this.reaches(a, b, plane),
         cardOf: (node) => readCard(this.#cluster.machine(node).daemon.disk.files),
         idleLimitOf: (node, namespace) => readIpvsTimeouts(this.#cluster.machine(node).daemon.disk.files, namespace)[0],
+        wrongAddressOf: (node) => this.wrongAddressOf(node),
         dataPathPortOf: (node) => this.#cluster.machine(node).dataPathPort,
       },
       limits: [...narrow, ...faults.filter((fault) => fault.kind === 'large packets')],

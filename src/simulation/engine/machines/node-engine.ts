@@ -232,6 +232,11 @@ export class NodeEngine {
     return this.advertised ?? `${this.address}:${managerPort}`;
   }
 
+  /** The advertised address as the Engine API shows it. A fault may replace it. */
+  get shownAddress(): string {
+    return this.cluster.faults.wrongAddressOf(this.name) ?? this.swarmAddress;
+  }
+
   /** The node's address as its swarm knows it. */
   get swarmAddress(): string {
     return splitHostPort(this.remoteAddress)[0];

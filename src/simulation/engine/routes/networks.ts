@@ -59,9 +59,7 @@ function showLocal(engine: NodeEngine, network: LocalNetwork, detail?: { readonl
   if (network.scope !== 'swarm') return base;
   const { Peers, ...others } = engine.network.overlayDetails(network.id, detail?.verbose ?? false);
   // A network's peers are listed with their advertised addresses.
-  const advertised = new Map(
-    engine.cluster.engines.flatMap((machine) => (machine.advertised ? [[machine.address, machine.swarmAddress]] : [])),
-  );
+  const advertised = new Map(engine.cluster.engines.map((machine) => [machine.address, machine.shownAddress]));
   const shown = Peers?.map((peer) => ({ ...peer, IP: advertised.get(peer.IP) ?? peer.IP }));
   return { ...base, ...(shown && { Peers: shown }), ...others };
 }

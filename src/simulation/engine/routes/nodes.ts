@@ -1,4 +1,4 @@
-import type { NodeSpec } from '../../../api';
+import type { ManagerStatus, NodeSpec } from '../../../api';
 import { listFilters } from '../../../api';
 import { goQuote } from '../../../formats/template/literals';
 import { nodeTLSInfo } from '../../swarm/ca';
@@ -6,6 +6,7 @@ import type { StoredNode } from '../../swarm/objects';
 import type { RouteContext } from '../http';
 import { EngineError } from '../http';
 import type { NodeEngine } from '../machines/node-engine';
+import { managerPort } from '../managers/swarm';
 import { projectNode } from '../projection/node';
 import { anyPrefix, checkFilterKeys, isTrue, matchesFilter, matchLabels, parseFilters } from '../router/filters';
 import type { NodeRoute } from './answers';
@@ -29,7 +30,15 @@ export const nodeRoutes: readonly NodeRoute[] = [
 
 function show(engine: NodeEngine, node: StoredNode) {
   const swarm = engine.manager();
-  return projectNode(node, swarm.managerStatus(node.ID), nodeTLSInfo(swarm.store.cluster, node));
+  return projectNode(node, showManager(engine, node.ID), nodeTLSInfo(swarm.store.cluster, node));
+}
+
+function showManager(engine: NodeEngine, nodeID: string): ManagerStatus | undefined {
+  const { engines, faults } = engine.cluster;
+  const status = engine.manager().managerStatus(nodeID);
+  const machine = status && engines.find(({ membership }) => membership?.nodeID === nodeID);
+  const wrong = machine && faults.wrongAddressOf(machine.name);
+  return wrong ? { ...status, Addr: `${wrong}:${managerPort}` } : status;
 }
 
 function list({ engine, query }: RouteContext<NodeEngine>) {

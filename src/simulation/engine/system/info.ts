@@ -29,7 +29,7 @@ function swarmInfo(engine: NodeEngine): SwarmInfo {
   const managers = membership && !sealed ? membership.swarm.remoteManagers() : null;
   const common = {
     NodeID: sealed ? '' : (membership?.nodeID ?? ''),
-    NodeAddr: membership ? engine.swarmAddress : '',
+    NodeAddr: membership ? engine.shownAddress : '',
     LocalNodeState: engine.localState,
     ControlAvailable: engine.isManager || engine.isStrayManager,
     Error: engine.swarmError,

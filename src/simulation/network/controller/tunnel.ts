@@ -33,7 +33,13 @@ export class OverlayTunnel implements Tunnel {
     const isClosed = (plane: LabPlane) => !underlay.areConnected(nodes.from, nodes.to, plane);
     const found: Trouble[] = [];
     if (!membership.connected(a, b) && isClosed('gossip')) found.push({ kind: 'gossip-port-closed', ...nodes });
-    if (isClosed('data')) found.push({ kind: 'data-port-closed', ...nodes, port: underlay.dataPathPortOf(nodes.from) });
+    const misaddressed = [nodes.to, nodes.from].flatMap((node): Trouble[] => {
+      const address = underlay.wrongAddressOf(node);
+      return address ? [{ kind: 'advertised-address', node, address }] : [];
+    });
+    if (misaddressed.length > 0) found.push(...misaddressed);
+    else if (isClosed('data'))
+      found.push({ kind: 'data-port-closed', ...nodes, port: underlay.dataPathPortOf(nodes.from) });
     if (this.network.encrypted && isClosed('esp'))
       found.push({ kind: 'esp-blocked', ...nodes, network: this.network.name });
     return found;

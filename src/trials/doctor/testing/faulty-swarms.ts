@@ -39,6 +39,7 @@ export const faults = {
   'data-port-closed': breakLater((node) => ({ kind: 'cut', node, plane: 'data' })),
   'gossip-port-closed': breakLater((node) => ({ kind: 'cut', node, plane: 'gossip' })),
   'esp-blocked': breakLater((node) => ({ kind: 'cut', node, plane: 'esp' })),
+  'advertised-address': breakLater((node) => ({ kind: 'wrong address', node, place: 'nat' })),
   'checksum-offload': breakLater((node) => ({ kind: 'checksum offload', node })),
   'large-packets': breakLater((node) => ({ kind: 'large packets', node, largest: 1_300 }), '/large'),
   async 'no-ipvs'({ swarm, clientNode, serve, call }) {

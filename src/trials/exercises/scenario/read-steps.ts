@@ -1,5 +1,7 @@
 // The steps of a scenario's test: one action each, and its time limits.
+
 import * as z from 'zod/mini';
+import { addressPlaces } from '../../../api';
 import { guessStackName } from '../../../stack/language';
 import type { DocumentReader } from '../../../stack/yaml/reader';
 import type { Shape } from '../../../stack/yaml/shapes';
@@ -118,6 +120,11 @@ const actions = {
     text,
     (node) => ({ do: 'break', fault: { kind: 'no ipvs', node } }),
     'Node whose kernel lacks IPVS: names resolve, and virtual IPs refuse.',
+  ),
+  advertise: action(
+    mapping({ node: text, place: z.enum(addressPlaces) }),
+    ({ node, place }) => ({ do: 'break', fault: { kind: 'wrong address', node, place } }),
+    'A node advertises an address behind NAT, on a VPN or on docker0: names resolve, and requests hang.',
   ),
   offload: action(
     text,
