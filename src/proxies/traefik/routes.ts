@@ -474,7 +474,7 @@ function addLabelled(
     }
     const rule = defaultRule(setting('defaultrule') || undefined, setting('domain') || undefined, name, labels);
     const doubts = refusal.doubts.map((key) => key.replace(/^http\./i, '').toLowerCase());
-    found.doubt(labels, engine, isElsewhere ? [...doubts, 'providers.docker'] : doubts, own);
+    found.doubt(labels, engine, doubts, own);
     found.add(labels, engine, { owner, container: name, rule, service: [...named.keys()][0]! }, given);
   }
 }

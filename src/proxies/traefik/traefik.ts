@@ -223,6 +223,7 @@ export class Traefik implements Server {
     return {
       readsServices: hasSwarmProvider || isTraefikOptionOn(options, 'providers.docker.swarmmode'),
       readsContainers: readsContainers(options),
+      hasRemoteContainers: !(options.get('providers.docker.endpoint') || 'unix:').startsWith('unix:'),
       network: options.get(`${provider}.network`),
       engine: findRemoteEngine(this.process, this.#setup, `${provider}.endpoint`),
       unreadRoutes: this.#currentListing().http.unread.get('file'),

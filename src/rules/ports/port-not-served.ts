@@ -50,6 +50,7 @@ export const portNotServed: Cause = {
     rule: 'Services reach each other on the port of the container. In `8080:80`, port 8080 is only for connections from outside.',
     details: [
       'If the server logs "Listening on port 3000", a connection to another port may still work. Swarmscope says that it fails only if it has read the task’s whole log, and neither the server’s settings nor its image name the connection’s port.',
+      'A server that listens only at its own host name refuses the routing mesh. Flags such as `--host $HOSTNAME --port 80` show that. The standalone server of Next.js does it unless you set `HOSTNAME=0.0.0.0`.',
       'In files, it is harm if Swarmscope knows all ports of the server’s image. An unserved published port beside a served one is only a warning.',
     ],
     fix: 'Use the container port, which is the number after the colon.',

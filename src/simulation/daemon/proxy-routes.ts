@@ -36,6 +36,8 @@ export interface ProxyRoute {
 export interface LabelReading {
   readonly readsServices: boolean;
   readonly readsContainers: boolean;
+  /** True if it asks for those containers at an address, and not through its node's socket. */
+  readonly hasRemoteContainers?: boolean;
   /** The network on which it reaches a service whose labels name none. */
   readonly network: string | undefined;
   /** The engine that it asks for them, unless it uses a socket. */

@@ -124,6 +124,8 @@ export interface Process {
   dependsOn?(path: string): void;
   /** Notes that the imitation lacks something which the real program may have, so that its failure proves nothing. */
   noteGap?(gap: Gap): void;
+  /** Notes that a shell didn't find a program. The real image may have it. */
+  noteMissingProgram?(name: string): void;
   /** Notes that an interpreted program looked for a file that the simulation doesn't have. */
   noteMissingFile?: (() => void) | undefined;
   /** True if we only assume which programs the image has, and which editions of them. */

@@ -1,8 +1,10 @@
 // Recognizes a service that a change moves to another stack. Its volumes keep the old stack's name, and so stay behind.
+
 import type { Service, ServiceSpec } from '../../api';
 import { parseReference } from '../../formats/reference';
 import { stackOf } from '../../observation/observation';
 import { lookupName } from '../../simulation/daemon/images/facts';
+import { tagsNameOtherPrograms } from '../../simulation/daemon/images/same-program';
 import type { ComposeConfig } from '../compose/types';
 import { shortName } from '../convert/namespace';
 import { imageOf } from './specs';
@@ -23,7 +25,9 @@ export function findMovedService(
     const files = stacks.get(stack);
     if (files && Object.hasOwn(files.services, keyOf(old.Spec))) return false;
 
-    const isSameProgram = repositoryOf(imageOf(old.Spec.TaskTemplate)) === repositoryOf(imageOf(wanted.TaskTemplate));
+    const image = imageOf(old.Spec.TaskTemplate);
+    const newImage = imageOf(wanted.TaskTemplate);
+    const isSameProgram = repositoryOf(image) === repositoryOf(newImage) && !tagsNameOtherPrograms(image, newImage);
     // An application that replaces another one may well have a `db` too.
     return isSameProgram && (files !== undefined || !disagree(old.Spec, wanted));
   });

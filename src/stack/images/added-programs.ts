@@ -16,13 +16,26 @@ const programFolder = /^\/(?:usr\/?(?:local\/?)?)?$|\/s?bin\/?$/;
 const folderSource = /(?:^|\/)(?:\.|s?bin|rootfs|root|usr|local)?\/?$|\*|\.(?:tar|tgz|gz|xz)$/;
 const netcatPackage = /netcat|ncat/;
 
+/** Match the steps that install no program of the system, and those that install only its libraries and compilers. */
+const plainStep =
+  /^(?:\w+=\S* |--(?:mount|network)=\S+ )*(?:pip3?|uv|poetry|pipenv|npm|yarn|pnpm|corepack|bun|bundle|composer|go|cargo|python3? -m (?:pip|venv)|python3? manage\.py|mkdir|chown|chmod|touch|rm|cd|set|echo|true|add(?:user|group)|(?:user|group)(?:add|mod)|apk update|apt(?:-get)? (?:update|clean))(?: |$)/;
+const libraryStep =
+  /^(?:\w+=\S* )*(?:apk|apt|apt-get)(?: -\S+)* (?:add|install)(?: (?:-\S+|lib(?!curl)\S+|(?:musl|python3)-dev|gcc|g\+\+|make|build-(?:essential|base)|ca-certificates|openssl|tzdata|tini|dumb-init))+$/;
+/** Browsers for tests come with a script that installs what they need. */
+const withSystemPackages = /with-deps|install-deps/;
+
+const addsNoSystemProgram = (line: string): boolean =>
+  (plainStep.test(line) && !withSystemPackages.test(line)) || libraryStep.test(line);
+
 /** Returns the program that a word may name, as `curl=8.5` or `/usr/bin/curl` does. */
 function programIn(word: string): string {
   const [name = ''] = baseName(word).split(/[=@~<>]|-minimal$/);
   return netcatPackage.test(name) ? 'nc' : name;
 }
 
-export function addedProgramsOf(steps: readonly Step[]): Pick<DockerfileFacts, 'added' | 'alsoAdds'> {
+export function addedProgramsOf(
+  steps: readonly Step[],
+): Pick<DockerfileFacts, 'added' | 'alsoAdds' | 'addsNoDownloader'> {
   const commands = steps.filter(({ name }) => name === 'RUN').flatMap(commandsOf);
   const lines = commands.map((words) => words.join(' ')).filter((line) => !removal.test(line));
   const copies = steps.filter(({ name }) => name === 'COPY' || name === 'ADD').map(({ text }) => execForm(text) ?? []);
@@ -34,5 +47,10 @@ export function addedProgramsOf(steps: readonly Step[]): Pick<DockerfileFacts, '
     programFolder.test(paths.at(-1) ?? '') && paths.slice(0, -1).some((source) => folderSource.test(source));
   if (copies.some(copiesFolder) || lines.some((line) => unnamedInstallation.test(line)))
     return { added, alsoAdds: 'anything' };
-  return { added, alsoAdds: lines.some((line) => packageInstallation.test(line)) ? 'packages' : undefined };
+
+  return {
+    added,
+    alsoAdds: lines.some((line) => packageInstallation.test(line)) ? 'packages' : undefined,
+    ...(lines.every(addsNoSystemProgram) && { addsNoDownloader: true }),
+  };
 }

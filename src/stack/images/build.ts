@@ -13,6 +13,8 @@ export interface Build {
   readonly args: Readonly<Record<string, string>>;
   /** True if the image is a numbered release, which this build may have made from an earlier Dockerfile. */
   readonly isReleased?: boolean;
+  /** True if the command that names the image doesn't ship it, or may mean another tag. */
+  readonly isPresumed?: boolean;
 }
 
 /** A build as a script, a workflow or a Compose file writes it. Its texts may contain `anyText`. */

@@ -1,4 +1,5 @@
 // Reads what a Dockerfile says about its image. Nothing is run.
+
 import { attempt } from '../../api/errors';
 import { familiarName, isImageReference, parseReference } from '../../formats/reference';
 import { splitWords } from '../../formats/words';
@@ -14,6 +15,7 @@ import { addedProgramsOf } from './added-programs';
 import type { Build, BuildFiles } from './build';
 import { maxBuildFileBytes, readBuildFile } from './build';
 import { copiedFilesOf } from './copied-files';
+import { findHostNameBinding } from './next-server';
 import type { Stage, Step } from './stages';
 import { hasTooManyInstructions, stageOf, unknownValue } from './stages';
 
@@ -92,6 +94,7 @@ export async function dockerfileRecord(
   const { base, steps } = stage;
   const parent = base === undefined ? undefined : imageFacts(base, source.images).definition;
   const copied = parent && isKnownServer(parent) ? await copiedFilesOf(steps, parent, source) : undefined;
+  const bindsHostName = await findHostNameBinding(steps, build, source);
 
   // A fact of the base's own Dockerfile points to this one's FROM.
   const ownSteps = steps.filter((step) => step.build === build);
@@ -105,6 +108,8 @@ export async function dockerfileRecord(
       lines,
       base,
       ...(build.isReleased && { isReleased: true }),
+      ...(build.isPresumed && { isPresumed: true }),
+      ...(bindsHostName && { bindsHostName }),
       ...(copied ?? { files: {}, removed: [], hasUnreadSettings: false }),
       ...addedProgramsOf(steps),
     },

@@ -64,6 +64,9 @@ async function readBuilds(reader: RepositoryScripts): Promise<FoundBuild[]> {
 /** Matches the tags of releases and commits, unlike `worker`, which may be another program under the same name. */
 const releaseTag = /^(?:latest|v?\d[\d.]*|(?:sha-)?[\da-f]{7,40})$/;
 
+/** Matches a tag such as `worker`, for which a variable in a build's tag may not stand. */
+const wordTag = /^(?!latest$)[a-z]+$/;
+
 /** Says how well a written name fits an image: 3 with the same tag, 2 with a variable, 1 with another release, else 0. */
 function fitOf(written: string, { repository, tag = 'latest' }: Reference): number {
   const [, name = '', ownTag = 'latest'] = /^(?:docker\.io\/)?(.*?)(?::([^:/]*))?$/.exec(written) ?? [];
@@ -107,8 +110,9 @@ export async function buildOfImage(
     const fit = Math.max(0, ...names.map((name) => fitOf(name, image)));
     const build = fit >= (isExact ? 3 : 1) && (await resolveBuild(written, files));
     const isReleased = fit < 3 && image.tag !== 'latest' && releaseTag.test(image.tag ?? '');
+    const isPresumed = written.rank > 0 || (fit < 3 && wordTag.test(image.tag ?? ''));
     // The rank decides first, and then the fit.
-    if (build) found.push({ build: { ...build, isReleased }, order: 3 * written.rank - fit });
+    if (build) found.push({ build: { ...build, isReleased, isPresumed }, order: 3 * written.rank - fit });
   }
 
   found.sort((a, b) => a.order - b.order);

@@ -5,22 +5,27 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { isImageReference, parseReference } from '../../formats/reference';
 import { stackOf } from '../../observation/observation';
+import { tagsNameOtherPrograms } from '../../simulation/daemon/images/same-program';
 import type { ClusterView } from '../../stack/checks';
 import { shortName } from '../../stack/convert/namespace';
 import { baseName } from '../../stack/project/disk';
 import type { AnalysisRequest } from './analysis';
 import type { ReadStack, ReadStacks } from './read-stacks';
 
-/** Maps the short name of each service to the last part of its image's name, if that is known. */
+/** Maps the short name of each service to its image, if that is known. */
 type Services = ReadonlyMap<string, string | undefined>;
 
-const programOf = (image = ''): string | undefined =>
-  isImageReference(image) ? baseName(parseReference(image).repository) : undefined;
+const knownImage = (image = ''): string | undefined => (isImageReference(image) ? image : undefined);
+
+/** The registry and the account may differ. */
+const isSameProgram = (one: string, other: string): boolean =>
+  baseName(parseReference(one).repository) === baseName(parseReference(other).repository) &&
+  !tagsNameOtherPrograms(one, other);
 
 function servicesOf({ written: { config, unset } }: ReadStack): Services {
   const isOpen = (key: string) => unset.some(({ path }) => path[1] === key && path[2] === 'image');
   return new Map(
-    Object.entries(config.services).map(([key, { image }]) => [key, isOpen(key) ? undefined : programOf(image)]),
+    Object.entries(config.services).map(([key, { image }]) => [key, isOpen(key) ? undefined : knownImage(image)]),
   );
 }
 
@@ -29,7 +34,7 @@ function runningStacks({ services = [] }: ClusterView): (readonly [string, Servi
     if (stack === undefined) return [];
 
     const pairs = own.map(
-      ({ Spec }) => [shortName(stack, Spec.Name), programOf(Spec.TaskTemplate.ContainerSpec?.Image)] as const,
+      ({ Spec }) => [shortName(stack, Spec.Name), knownImage(Spec.TaskTemplate.ContainerSpec?.Image)] as const,
     );
     return [[stack, new Map(pairs)] as const];
   });
@@ -37,9 +42,9 @@ function runningStacks({ services = [] }: ClusterView): (readonly [string, Servi
 
 /** Returns the share of two stacks' services that are the same, from 0 to 1. */
 function likeness(one: Services, other: Services): number {
-  const same = [...one].filter(([key, program]) => {
+  const same = [...one].filter(([key, image]) => {
     const theirs = other.get(key);
-    return other.has(key) && (program === undefined || theirs === undefined || program === theirs);
+    return other.has(key) && (image === undefined || theirs === undefined || isSameProgram(image, theirs));
   });
   return same.length / (one.size + other.size - same.length || 1);
 }

@@ -19,7 +19,7 @@ const toText = (data: unknown): string => JSON.stringify(data, withBigints);
 
 /** A comment in a Dockerfile moves its lines, but makes no other image. */
 const describeImage = ({ name, config, dockerfile }: ImageRecord): string =>
-  toText([name, config, { ...dockerfile, path: undefined, lines: undefined }]);
+  toText([name, config, { ...dockerfile, path: undefined, lines: undefined, isPresumed: undefined }]);
 
 const readContents = (read: CompletedStack['read'], file: string) => read(file).then(toBase64, () => undefined);
 

@@ -32,10 +32,14 @@ export interface ListedRoute {
   readonly route: ProxyRoute;
 }
 
-/** Returns what the stack files say about a service, and its spec doesn't. */
-export type FileHints = (service: string) => {
+/** Returns what the stack files or the running swarm say about a service, and its copy doesn't. */
+export type ServiceHints = (service: string) => {
   /** The entries of `expose`, which Docker drops. */
   readonly expose?: readonly string[] | undefined;
+  /** True if we have made up one of its env files, so that it may have any variable. */
+  readonly hasUnreadVariables?: boolean;
+  /** The host names of the nodes on which its real tasks run. */
+  readonly nodes?: readonly string[] | undefined;
 };
 
 /** An index of a copy's services, running tasks and addresses at one moment. */
@@ -61,7 +65,7 @@ export class CopyView {
     readonly trial: TrialCluster,
     readonly earlier?: CopyView,
     readonly examplesOf: ExampleValues = earlier?.examplesOf ?? (() => []),
-    readonly hintsOf: FileHints = earlier?.hintsOf ?? (() => ({})),
+    readonly hintsOf: ServiceHints = earlier?.hintsOf ?? (() => ({})),
   ) {
     this.clock = trial.clock;
     const services: readonly Service[] = trial.all('service');

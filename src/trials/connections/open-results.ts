@@ -8,7 +8,7 @@ import { unknownSetting } from '../../rules/routes/unknown-setting';
 import type { NextStep, Outcome } from './connection';
 import type { CopyView, RunningTask } from './copy-view';
 import { isOpen } from './next-steps';
-import { decidedBy, notChecked, unknownSetup } from './outcomes';
+import { notChecked, unknownSetup } from './outcomes';
 import { isTraefik, listUnreadSettings } from './ports';
 
 /** Returns the open result for a server whose settings the copy lacks. */
@@ -63,7 +63,7 @@ function explainMissingTask(copy: CopyView, outcome: Outcome, name: string): Out
 /** Matches the names of what only Traefik's file provider defines, and the settings that refer to such a thing. */
 const definedInFiles = /@file$|\.(?:serverstransport|tls\.options)$/;
 
-/** Tells the settings that Traefik's imitation couldn't read, or couldn't decide, from those that it lacks. */
+/** Tells the settings that Traefik's imitation couldn't read from those that it lacks. */
 function explainSettings(outcome: Outcome, { service, container }: RunningTask): Outcome {
   const names = outcome.unknownSettings ?? [];
   const unread = container.site?.labelReading?.()?.unreadRoutes;
@@ -79,12 +79,5 @@ function explainSettings(outcome: Outcome, { service, container }: RunningTask):
     return { ...outcome, cause, nextStep: 'show-file' };
   }
 
-  if (!names.includes('providers.docker')) return outcome;
-
-  const cause = say(
-    'The Docker provider of {0} reads only the containers on its own node, and the route’s task may run on another.',
-    service,
-  );
-  const fix = say('Move the labels to "deploy.labels" and use Traefik’s swarm provider, or run both on one node.');
-  return decidedBy(fix, { ...outcome, cause });
+  return outcome;
 }

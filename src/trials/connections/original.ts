@@ -1,12 +1,15 @@
 // Chooses the services of a running swarm that a small copy needs, and verifies the copy's results against that swarm.
+
 import type { Service, ServiceSpec, Task, TaskSpec } from '../../api';
 import { imagesLabel } from '../../api';
 import { stateOf } from '../../diagnosis/state';
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
+import { compareNatural } from '../../formats/natural';
 import type { Observation } from '../../observation/observation';
-import { attachmentsOf, isRunning, isUpdating } from '../../observation/observation';
+import { attachmentsOf, byID, isRunning, isUpdating } from '../../observation/observation';
 import { hasSpec, replicasOf } from '../../observation/slots';
+import { hostnameOf } from '../../observation/swarm-problem';
 import { staleAlias } from '../../rules/names/stale-alias';
 import type { ClusterView } from '../../stack/checks';
 import type { Declared } from './collect';
@@ -47,6 +50,12 @@ export class OriginalSwarm {
     return this.#running.get(service?.ID ?? '') ?? [];
   }
 
+  /** Returns the host names of the nodes on which a service runs. */
+  nodesOf(name: string): string[] {
+    const nodes = this.tasksOf(this.#byName.get(name)).flatMap(({ NodeID }) => byID(this.cluster.nodes, NodeID) ?? []);
+    return [...new Set(nodes.map(hostnameOf))].sort(compareNatural);
+  }
+
   /**
    * Chooses the services whose connections are tried, plus the services that they need. Services with missing tasks or
    * unknown host names come first.
@@ -78,7 +87,7 @@ export class OriginalSwarm {
     const { Configs, Secrets, Mounts, Labels } = service.Spec.TaskTemplate.ContainerSpec ?? {};
     const hasOtherFiles = Secrets?.length || Mounts?.some(({ Type }) => Type === 'bind') || Labels?.[imagesLabel];
     const hasFiles = Boolean(Configs?.length || (this.isSimulated && hasOtherFiles));
-    return hasFiles || hasRouteLabels(service) || isFileProxy(service);
+    return hasFiles || hasRouteLabels(service) || isFileProxy(service) || this.relations.hasVariableRoute(service);
   }
 
   /** Returns the services that had a name before their last update. */

@@ -8,7 +8,8 @@ import { stackOf } from '../../observation/observation';
 import { fromBase64 } from '../../simulation/runtime/base64';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import { SwarmNames } from './names';
-import { hasRouteLabels, isFileProxy, isTunnel, labelsOf, readsRouteLabels } from './roles';
+import { hasRouteLabels, isFileProxy, isTunnel, labelsOf, readsRouteLabels, readsVirtualHosts } from './roles';
+import { hasVirtualHost } from './variable-routes';
 
 const word = /[\w.-]+/g;
 const urlHost = /(?<=:\/\/)[\w.-]+/g;
@@ -31,6 +32,7 @@ export class Relations {
   readonly #configs: ReadonlyMap<string, Config>;
   readonly #proxies: readonly Service[];
   readonly #routed: readonly Service[];
+  readonly #variableProxies: readonly Service[];
   readonly #definers: (name: string) => Service[];
   readonly #users: (name: string) => Service[];
   readonly #byHost: (host: string) => Service[];
@@ -45,6 +47,7 @@ export class Relations {
     this.#configs = new Map(configs.map((config) => [config.Spec.Name, config]));
     this.#proxies = services.filter(readsRouteLabels);
     this.#routed = services.filter(hasRouteLabels);
+    this.#variableProxies = services.filter(readsVirtualHosts);
     this.#definers = indexBy(this.#routed, definedNames);
     this.#users = indexBy(services, (service) => this.#usedNames(service));
     this.#byHost = indexBy(this.#routed, routedHosts);
@@ -52,6 +55,11 @@ export class Relations {
 
   config(name: string): Config | undefined {
     return this.#configs.get(name);
+  }
+
+  /** True if an nginx-proxy is meant to route to a service. */
+  hasVariableRoute(service: Service): boolean {
+    return this.#variableProxies.length > 0 && hasVirtualHost(service);
   }
 
   /** Returns the text in which a service may name others. */
@@ -121,6 +129,7 @@ export class Relations {
         this.serversOf(service),
         this.#usedNames(service).flatMap((name) => this.#definers(name).slice(0, definersPerName)),
         hasRouteLabels(service) ? [...this.#proxies, ...this.#rivalsOf(service)] : [],
+        hasVirtualHost(service) ? this.#variableProxies : [],
         // These show whether a port that a proxy doesn't publish is used from inside.
         readsRouteLabels(service) || isFileProxy(service) ? this.#clientsOf(service) : [],
       ];
@@ -149,6 +158,7 @@ export class Relations {
         this.#clientsOf(service),
         definedNames(service).flatMap(this.#users),
         readsRouteLabels(service) ? this.#routed : [],
+        readsVirtualHosts(service) ? this.services.filter(hasVirtualHost) : [],
       ];
       for (const dependent of dependents.flat()) found.add(dependent);
     }

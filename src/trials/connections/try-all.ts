@@ -13,7 +13,7 @@ import type { ComparedConnections } from './compare';
 import { compareConnections } from './compare';
 import type { Connection, Outcome, TriedConnection } from './connection';
 import { connectionKey, isRoute } from './connection';
-import type { FileHints } from './copy-view';
+import type { ServiceHints } from './copy-view';
 import { CopyView } from './copy-view';
 import type { ExampleValues } from './invented';
 import { hasInventedHost, withoutInventedFailure } from './invented';
@@ -94,12 +94,16 @@ function attempt(copy: CopyView, connection: Declared): Outcome {
 const startTimeout = 2 * 60_000;
 
 /** Advances the clock until all running servers listen, and returns the copy's view at that time. */
-export async function whenListening(trial: TrialCluster, earlier?: CopyView): Promise<CopyView> {
-  const copy = new CopyView(trial, earlier);
+export async function whenListening(
+  trial: TrialCluster,
+  earlier?: CopyView,
+  hintsOf?: ServiceHints,
+): Promise<CopyView> {
+  const copy = new CopyView(trial, earlier, undefined, hintsOf);
   const starts = () => copy.running.some(({ container }) => isStarting(container, trial.clock * 1_000));
   if (!starts()) return copy;
   for (const end = trial.now + startTimeout; starts() && trial.now < end;) await trial.pass(2_000);
-  return new CopyView(trial, earlier);
+  return new CopyView(trial, earlier, undefined, hintsOf);
 }
 
 /**
@@ -112,7 +116,7 @@ export async function compareAroundChange(
   scope: ServiceScope = () => true,
   isAssumed: (connection: Connection) => boolean = () => false,
   examplesOf: ExampleValues = () => [],
-  hintsOf?: FileHints,
+  hintsOf?: ServiceHints,
 ): Promise<() => Promise<ComparedConnections>> {
   // Any connection may change, as through a shared middleware. Those in the scope come first, because of the limit.
   const ordered = (copy: CopyView) => {

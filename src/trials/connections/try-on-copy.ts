@@ -12,6 +12,7 @@ import type { Declared } from './collect';
 import { connectionsInSpec } from './collect';
 import type { TriedConnection } from './connection';
 import { connectionKey } from './connection';
+import type { ServiceHints } from './copy-view';
 import { CopyView } from './copy-view';
 import { failedContainer, tasksInCopy } from './crashes';
 import { maxCopiedServices, OriginalSwarm } from './original';
@@ -74,7 +75,7 @@ async function tryServices(swarm: OriginalSwarm, scope: ServiceScope, options: C
     try {
       trial.limitWork();
       if (!state) await copyServices(trial, swarm, copied);
-      tried = await tryDespiteCrashes(trial, copied, clients, signal);
+      tried = await tryDespiteCrashes(trial, copied, clients, signal, (name) => ({ nodes: swarm.nodesOf(name) }));
     } finally {
       await trial.close();
     }
@@ -99,6 +100,7 @@ export async function tryDespiteCrashes(
   copied: readonly Service[],
   clients: ReadonlySet<string>,
   signal?: AbortSignal,
+  hintsOf?: ServiceHints,
 ): Promise<TriedConnection[]> {
   const started = new CopyView(trial);
   const failing = copied.filter((service) => isFailing(started, service));
@@ -110,7 +112,7 @@ export async function tryDespiteCrashes(
   if (failing.length > 0) await trial.pass(startTime);
   signal?.throwIfAborted();
 
-  const copy = await whenListening(trial);
+  const copy = await whenListening(trial, undefined, hintsOf);
   const lost = upstreams.map((upstream) => withOutcome(upstream, tryConnection(copy, upstream)));
   const isLost = ({ service, host }: TriedConnection) =>
     lost.some((one) => one.service === service && one.host === host);

@@ -13,9 +13,20 @@ import type { Backend, ProxyRoute } from '../../simulation/daemon/proxy-routes';
 import type { Connection, Outcome } from './connection';
 import type { CopyView, ListedRoute, RunningTask } from './copy-view';
 import { droppedOutcome } from './dropped-routes';
+import { judgeNodes } from './local-routes';
 import { blameMissingNetwork, isConstrained, mayBeForOtherProxy } from './meant-proxy';
 import { unreadSetup } from './open-results';
-import { bestOf, decidedBy, fails, notChecked, unknownSettings, unknownSetup, works, worstOf } from './outcomes';
+import {
+  bestOf,
+  decidedBy,
+  fails,
+  notChecked,
+  partly,
+  unknownSettings,
+  unknownSetup,
+  works,
+  worstOf,
+} from './outcomes';
 import { hasUnknownSetup } from './ports';
 import { tryRequests } from './try-request';
 import { hopTo, tryServer } from './try-server';
@@ -74,7 +85,9 @@ export function tryRoute(copy: CopyView, connection: Connection): Outcome {
   listed.sort((a, b) => Number(isConstrained(a)) - Number(isConstrained(b)));
 
   const outcomes = [...groupBy(listed, ({ proxy }) => proxy)].flatMap(([proxy, routes]): Outcome[] => {
-    const outcome = worstOf(routes.map((one) => tryOnProxy(copy, one, service)));
+    const tried = worstOf(routes.map((one) => tryOnProxy(copy, one, service)));
+    const { url, hops } = tried;
+    const outcome = worstOf([tried, { ...judgeProvider(copy, proxy, routes, service), url, hops }]);
 
     // A file that the copy lacks may replace the proxy's settings, so a failure says nothing.
     if (hasUnknownSetup(proxy.container)) {
@@ -95,6 +108,23 @@ export function tryRoute(copy: CopyView, connection: Connection): Outcome {
   });
 
   return { leadsTo: [service], ...(bestOf(outcomes) ?? explainUnservedRoute(copy, connection)) };
+}
+
+/** Traefik's Docker provider serves a route only if it finds a container with its labels. */
+function judgeProvider(copy: CopyView, proxy: RunningTask, routes: readonly ListedRoute[], service: string): Outcome {
+  const { readsContainers, hasRemoteContainers } = copy.labelReadingOf(proxy.service) ?? {};
+  const isOfContainers = ({ route }: ListedRoute) => route.owner === service && route.id.endsWith('@docker');
+  if (!readsContainers || !routes.every(isOfContainers)) return works;
+
+  const outcome = judgeNodes(copy, copy.service(proxy.service), copy.service(service));
+  if (outcome.result !== 'fails' || !outcome.cause) return outcome;
+
+  // An engine at an address may be on another node, and a second service may keep the route alive.
+  const isShared = copy
+    .routesOf(proxy.service)
+    .some(({ route }) => route.id === routes[0]?.route.id && route.owner !== service);
+  const isSure = !hasRemoteContainers && !isShared;
+  return isSure ? outcome : decidedBy(outcome.fix, partly(noRoute.code, outcome.cause));
 }
 
 function tryOnProxy(copy: CopyView, listed: ListedRoute, service: string): Outcome {

@@ -1,14 +1,13 @@
-// Tries a route of nginx-proxy. It goes by the specs, because the node of a task is often chance.
+// Tries a route of nginx-proxy.
+
 import type { Service } from '../../api';
 import { say } from '../../formats/message';
-import { nodeMeetsConstraints } from '../../observation/slots';
 import { noSharedNetwork } from '../../rules/names/no-shared-network';
 import { noProxy } from '../../rules/routes/no-proxy';
-import { noRoute } from '../../rules/routes/no-route';
-import { parseConstraints } from '../../simulation/swarm/constraint';
 import type { Connection, Outcome } from './connection';
 import type { CopyView } from './copy-view';
-import { bestOf, decidedBy, fails, noTaskOutcome, notChecked, partly, works, worstOf } from './outcomes';
+import { judgeNodes } from './local-routes';
+import { bestOf, fails, noTaskOutcome, notChecked, worstOf } from './outcomes';
 import { tryServer } from './try-server';
 import { listVirtualHostProxies, readVariable } from './variable-routes';
 
@@ -49,39 +48,4 @@ function findExposedPort(copy: CopyView, service: string): number | undefined {
 
   const [only, another] = Object.keys(container.config.ExposedPorts ?? {});
   return only !== undefined && another === undefined ? Number.parseInt(only, 10) : defaultPort;
-}
-
-const constraintsOf = ({ Spec }: Service) => Spec.TaskTemplate.Placement?.Constraints ?? [];
-
-function judgeNodes(copy: CopyView, proxy: Service, site: Service): Outcome {
-  const names = [proxy.Spec.Name, site.Spec.Name];
-  const fix = say('Constrain {0} and {1} to the same node.', ...names);
-  if (excludeEachOther(proxy, site)) {
-    const cause = say('The proxy {0} sees only the containers of its own node, where {1} can’t run.', ...names);
-    return fails(noRoute.code, cause, fix, { service: site.Spec.Name });
-  }
-
-  const nodesOf = (service: Service) =>
-    copy.trial.all('node').filter((node) => nodeMeetsConstraints(constraintsOf(service), node));
-  const ofProxy = nodesOf(proxy);
-  const ofSite = nodesOf(site);
-  const isEverywhere = site.Spec.Mode?.Global !== undefined && ofProxy.every((node) => ofSite.includes(node));
-  if (isEverywhere || new Set([...ofProxy, ...ofSite]).size === 1) return works;
-
-  const cause = say('The proxy {0} sees only the containers of its own node, and {1} may run on another.', ...names);
-  return decidedBy(fix, partly(noRoute.code, cause));
-}
-
-/** True if no node of any swarm can meet the constraints of both. */
-function excludeEachOther(one: Service, other: Service): boolean {
-  const others = parseConstraints(constraintsOf(other));
-
-  return parseConstraints(constraintsOf(one)).some((a) =>
-    others.some((b) => {
-      if (a.key.toLowerCase() !== b.key.toLowerCase()) return false;
-
-      const isSameValue = a.value.toLowerCase() === b.value.toLowerCase();
-      return a.operator === b.operator ? a.operator === '==' && !isSameValue : isSameValue;
-    }),
-  );
 }

@@ -16,6 +16,8 @@ export const listVirtualHostProxies = memoizeByObject((copy: CopyView) =>
 export const readVariable = ({ Spec }: Service, name: string): string | undefined =>
   Spec.TaskTemplate.ContainerSpec?.Env?.find((pair) => pair.startsWith(`${name}=`))?.slice(name.length + 1);
 
+export const hasVirtualHost = (service: Service): boolean => Boolean(readVariable(service, hostVariable));
+
 /** Other programs use the variable too, so it is a route only beside such a proxy. */
 export function listVariableRoutes(copy: CopyView, service: Service): Connection[] {
   if (![copy, copy.earlier].some((view) => view && listVirtualHostProxies(view).length > 0)) return [];

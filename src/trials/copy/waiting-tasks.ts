@@ -144,6 +144,8 @@ export interface TaskEnd {
   readonly deniedFile?: string | undefined;
   /** A file of the image on which the end may rest, and whose contents or owner we haven't seen. */
   readonly unseenFile?: string | undefined;
+  /** A program that the container's script didn't find, before its health check failed. */
+  readonly missedProgram?: string | undefined;
   /** The program or option that an imitation lacked, so that the real task may not end this way. */
   readonly gap?: string | undefined;
 }
@@ -186,6 +188,7 @@ async function readContainerExit(
       output,
       message,
       gap: gapBehind(container?.checkGap, output),
+      missedProgram: container?.missedProgram,
     };
   }
   const isComplete = Status.State === 'complete';

@@ -5,7 +5,7 @@ import { hiddenValue } from '../../formats/credentials';
 import { stackOf } from '../../observation/observation';
 import type { ClusterView } from '../../stack/checks';
 import type { Connection, TriedConnection } from '../connections/connection';
-import type { FileHints } from '../connections/copy-view';
+import type { ServiceHints } from '../connections/copy-view';
 import type { ExampleValues } from '../connections/invented';
 import type { ServiceScope } from '../connections/try-all';
 import { compareAroundChange } from '../connections/try-all';
@@ -17,7 +17,7 @@ interface WatchOptions {
   /** The changed services. */
   readonly scope: ServiceScope;
   readonly examplesOf?: ExampleValues;
-  readonly hintsOf?: FileHints;
+  readonly hintsOf?: ServiceHints;
 }
 
 /**

@@ -152,6 +152,8 @@ export class Container {
   declare usedFiles?: Set<string>;
   /** The last file that the main script wasn't allowed to change. It isn't stored either. */
   declare deniedFile?: string;
+  /** The first program that the main script didn't find. It isn't stored either. */
+  declare missedProgram?: string;
   /** What an imitation lacked for the main script, and for the latest health check. They aren't stored either. */
   declare scriptGap?: Gap;
   declare checkGap?: Gap | undefined;

@@ -154,7 +154,9 @@ function probe(
       ((isDoubtful && (notes.guessed || runsUnknownProgram(container))) ||
         (exitCode !== 0 && output.includes('this server has no data'))) &&
       host.trouble(container) === undefined;
-    if (notes.gap ?? container.checkGap) container.checkGap = notes.gap;
+    // The check may look for the work of a script that the simulation couldn't do.
+    const gap = notes.gap ?? (isDoubtful && container.scriptGap ? { what: container.scriptGap.what } : undefined);
+    if (gap ?? container.checkGap) container.checkGap = gap;
     done({ exitCode: passes ? 0 : exitCode, output, ...(logged.length > 0 && { logged }) });
   });
   return () => {

@@ -1,4 +1,5 @@
 // The one answer to "what is in this image?", with the source of each fact.
+
 import type { ContainerSpec, HealthConfig } from '../../../api';
 import { isImageReference, parseReference } from '../../../formats/reference';
 import { catalogueEntries } from './catalogue/entries';
@@ -7,6 +8,7 @@ import type { ImageDefinition } from './definition';
 import { readConfiguration, tcpPortsIn } from './image-configuration';
 import { withLabelDescription } from './label';
 import type { MatchedRecord } from './records';
+import { findDockerfile } from './records';
 import { Registry } from './registry';
 import { versionIn } from './releases';
 import type { Role, Software, Trait } from './software';
@@ -196,8 +198,8 @@ function familyFacts(known: Fact<Software>, witnesses: readonly Witness[]): Part
 
 /** Returns the programs of an image's base, and those that its Dockerfile may add. */
 function builtProgramsOf(definition: ImageDefinition): Fact<Programs> | undefined {
-  const { parent, records = [] } = definition;
-  const dockerfile = records.find((record) => record.dockerfile && !record.isHint)?.dockerfile;
+  const { parent, records } = definition;
+  const dockerfile = findDockerfile(records);
   const inherited = parent && programsOf(parent)?.value;
   if (!dockerfile || !inherited || dockerfile.alsoAdds === 'anything') return undefined;
 

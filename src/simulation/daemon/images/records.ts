@@ -5,6 +5,7 @@ import { isAtOrBelow } from '../../../formats/paths';
 import type { Reference } from '../../../formats/reference';
 import { isImageReference, parseReference } from '../../../formats/reference';
 import { readConfiguration, stringsInArray, tcpPortsIn } from './image-configuration';
+import { tagsNameOtherPrograms } from './same-program';
 
 /** What a Dockerfile says beyond the image's configuration. */
 export interface DockerfileFacts {
@@ -27,6 +28,12 @@ export interface DockerfileFacts {
   readonly hasUnreadSettings: boolean;
   /** The words of the steps that may have added a program of that name. */
   readonly added: readonly string[];
+  /** True if no step can have installed `curl` or `wget` without naming it. */
+  readonly addsNoDownloader?: boolean;
+  /** True if nothing that ships the image names this build, so that another one may make it. */
+  readonly isPresumed?: boolean;
+  /** Set for the standalone server of Next.js. It listens at the address of `$HOSTNAME`, `surely` from version 14 on. */
+  readonly bindsHostName?: 'surely' | 'probably' | undefined;
   /** `packages` bring programs with other names than their own, and a script or an archive may bring `anything`. */
   readonly alsoAdds?: 'packages' | 'anything' | undefined;
 }
@@ -50,7 +57,7 @@ export interface MatchedRecord extends ImageRecord {
 const sources = ['manager', 'registry', 'dockerfile'] as const;
 
 function readDockerfileFacts(stored: Readonly<Record<string, unknown>>) {
-  const { path, lines, base, files, removed, hasUnreadSettings, added, alsoAdds } = stored;
+  const { path, lines, base, files, removed, hasUnreadSettings, added, alsoAdds, bindsHostName } = stored;
   const entriesOf = (value: unknown, type: string) =>
     Object.entries(isRecord(value) ? value : {}).filter(([, item]) => typeof item === type);
 
@@ -59,6 +66,9 @@ function readDockerfileFacts(stored: Readonly<Record<string, unknown>>) {
     lines: Object.fromEntries(entriesOf(lines, 'number')),
     ...(typeof base === 'string' && isImageReference(base) && { base }),
     ...(stored.isReleased === true && { isReleased: true }),
+    ...(stored.isPresumed === true && { isPresumed: true }),
+    ...(stored.addsNoDownloader === true && { addsNoDownloader: true }),
+    ...((bindsHostName === 'surely' || bindsHostName === 'probably') && { bindsHostName }),
     files: Object.fromEntries(entriesOf(files, 'string')),
     added: stringsInArray(added),
     removed: stringsInArray(removed),
@@ -83,6 +93,13 @@ export function readImageRecord(value: unknown): ImageRecord | undefined {
     ...(isRecord(dockerfile) && { dockerfile: readDockerfileFacts(dockerfile) }),
   };
 }
+
+/** Returns the facts of the Dockerfile that builds an image, and not another tag. */
+export const findDockerfile = (records: readonly MatchedRecord[] = []): DockerfileFacts | undefined =>
+  records.find(({ dockerfile, isHint }) => dockerfile && !isHint)?.dockerfile;
+
+/** True if the repository shows that the deployed image is built from this very Dockerfile. */
+export const isSurelyBuilt = ({ isReleased, isPresumed }: DockerfileFacts): boolean => !isReleased && !isPresumed;
 
 /** True if a removed path of `DockerfileFacts` covers a file. */
 export const isRemovedBy = (removed: string, file: string): boolean =>
@@ -123,5 +140,9 @@ export function matchRecords(records: readonly ImageRecord[], reference: Referen
   return records
     .filter((record) => !isOutdated(record))
     .map((record) => ({ ...record, isHint: !isAbout(record, reference) }))
+    .filter(
+      ({ isHint, name }) =>
+        !isHint || !tagsNameOtherPrograms(name, `${reference.repository}:${reference.tag ?? 'latest'}`),
+    )
     .sort((a, b) => strength(a) - strength(b));
 }

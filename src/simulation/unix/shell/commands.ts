@@ -481,6 +481,7 @@ function* program(argv: readonly string[], shell: Shell, takesPlace: boolean): R
     const refusal = folder && shell.isBash ? 'Is a directory' : 'Permission denied';
     const message = `${shell.isBash && !name.includes('/') ? legible(name) : name}: ${found === 'denied' || folder ? refusal : 'not found'}`;
     const isTyped = found === 'missing' && !name.includes('/') && shell.first.interactive && shell.fds.get(2)?.terminal;
+    if (found === 'missing') shell.process.noteMissingProgram?.(name);
     const hint = (isTyped && shell.process.hintFor?.(name)) || '';
     shell.err(`${shellErrorText(message, shell).slice(0, -1)}${hint}\n`);
     return found === 'denied' || folder ? 126 : 127;

@@ -151,8 +151,11 @@ const installer =
 const programFolder = /\/s?bin(?:\/|$)|^\/(?:docker-entrypoint\.d|custom-cont-init\.d)/;
 /** The programs whose absence from an image the catalogue records on purpose, as so many health checks call them. */
 const commonPrograms: ReadonlySet<string> = new Set(['sh', 'bash', 'curl', 'wget', 'nc']);
+/** A short name is one letter away from many other programs, as `ssh` is from `sh`. */
 const isMisspelt = (program: string, image: ImageDefinition | undefined): boolean =>
-  !commonPrograms.has(program) && closestSpelling(program, [...(image?.tools ?? []), ...commonPrograms]) !== undefined;
+  program.length > 3 &&
+  !commonPrograms.has(program) &&
+  closestSpelling(program, [...(image?.tools ?? []), ...commonPrograms]) !== undefined;
 
 /** Matches a shell's error for a program at a relative path, and captures the path. */
 const relativeProgram = /(\.\/[^\s:]+): (?:Permission denied|Is a directory|not found)$/;
@@ -169,7 +172,8 @@ export function unlistedProgram(
   const relative = relativeProgram.exec(end.output)?.[1];
   if (relative && image?.unknown && !container.Dir && !isListWhole) return relative;
 
-  const program = missingProgramIn(end)?.split('/').at(-1);
+  // A health check may wait for the work of a script that lacks a program.
+  const program = (missingProgramIn(end) ?? end.missedProgram)?.split('/').at(-1);
   if (!program || !image || quotedCommandLine.test(end.output)) return undefined;
 
   const line = commandLineOf(container);

@@ -55,14 +55,18 @@ export async function tryChange(
   const inScope = new Set(listed.flatMap(({ services }) => [...services]));
   const scope = ({ Spec }: Service) => inScope.has(Spec.Name);
   const contextOf = (service: string) => parts.find(({ services }) => services.has(service))?.context;
+  const inventionsIn = (service: string) => {
+    const own = contextOf(service);
+    return own ? inventionsOf(service, {}, own) : [];
+  };
   const hintsOf = (service: string) => {
     const { loaded, stack = '' } = contextOf(service) ?? {};
-    return { expose: loaded?.config.services[shortName(stack, service)]?.expose };
+    return {
+      expose: loaded?.config.services[shortName(stack, service)]?.expose,
+      hasUnreadVariables: inventionsIn(service).some(({ kind }) => kind === 'variables'),
+    };
   };
-  const examplesOf = (service: string) => {
-    const own = contextOf(service);
-    return own ? inventionsOf(service, {}, own).filter((invention) => invention.kind === 'value') : [];
-  };
+  const examplesOf = (service: string) => inventionsIn(service).filter((invention) => invention.kind === 'value');
   const connectionsAfter = context.skipsConnections
     ? undefined
     : await watchGroups(trial, { cluster: context.snapshot ?? cluster, scope, examplesOf, hintsOf });

@@ -315,6 +315,10 @@ export class ContainerProcess implements Process {
     else if (this.extra?.first) this.container.scriptGap = weightierGap(this.container.scriptGap, gap);
   }
 
+  noteMissingProgram(name: string): void {
+    if (this.extra?.first) this.container.missedProgram ??= name;
+  }
+
   noteMissingFile(): void {
     if (this.extra?.probe) this.extra.probe.missesFile = true;
   }
