@@ -49,7 +49,8 @@ export const ownAddressesOf = memoizeByObject(
 
     // No object lists the addresses of the other nodes' load balancers, from which a relayed request seems to come.
     const subnets = networks.filter(({ Driver }) => Driver === 'overlay').flatMap(subnetsOf);
-    const isInOverlay = (address: string) => subnets.some((subnet) => cidrsOverlap(subnet, `${address}/${address.includes(':') ? 128 : 32}`));
+    const isInOverlay = (address: string) =>
+      subnets.some((subnet) => cidrsOverlap(subnet, `${address}/${address.includes(':') ? 128 : 32}`));
     return { has: (address) => listed.has(address) || isInOverlay(address) };
   },
 );

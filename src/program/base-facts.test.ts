@@ -128,8 +128,8 @@ it.each([
   ['a program that the image lacks', 'alpine:3.22', 'curl far', 1, /health check ends with 1/],
   ['a step that fails', 'nicolaka/netshoot', 'false', 1, /health check ends with 1/],
 ])('a health check that waits for a script with %s', async (_, image, step, expected, words) => {
-  const watch = { image, command: ['sh', '-c', `${step} && touch /tmp/beat; sleep 1d`], deploy: { replicas: 1 } };
-  const healthcheck = { test: 'test -f /tmp/beat', interval: '5s' };
+  const watch = { image, command: ['sh', '-c', `${step} && touch /run/beat; sleep 1d`], deploy: { replicas: 1 } };
+  const healthcheck = { test: 'test -f /run/beat', interval: '5s' };
 
   await expectPlan(
     { 'stack.yml': stack({ watch }) },

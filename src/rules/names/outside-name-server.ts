@@ -12,7 +12,7 @@ export const outsideNameServer: Cause = {
       shortList(clientNodes),
       target,
     );
-    return { undecided: step };
+    return { undecided: step, odds: 'likely' };
   },
   page: {
     title: 'The name server outside the swarm gives no address',

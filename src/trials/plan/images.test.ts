@@ -69,7 +69,6 @@ it.each([
 });
 
 it.each([
-  ['HEALTHCHECK CMD curl -f localhost || exit 1', true],
   ['RUN apk add git\nHEALTHCHECK CMD ["/usr/bin/curl", "localhost"]', true],
   ['HEALTHCHECK CMD pg_isready', true],
   ['RUN apk add postgresql-client\nHEALTHCHECK CMD pg_isready', false],
@@ -82,6 +81,13 @@ it.each([
   const { doubts, failures } = await planBeside(files, { api: { image: 'acme/api:1', build: 'api' } });
 
   expect([failures, doubts.some((doubt) => doubt.includes('no step of api/Dockerfile'))]).toEqual([[], isDoubted]);
+});
+
+it('the Dockerfile’s own health check fails if no step can have installed its curl', async () => {
+  const files = { 'api/Dockerfile': 'FROM node:22-alpine\nHEALTHCHECK CMD curl -f localhost || exit 1' };
+  const plan = await planBeside(files, { api: { image: 'acme/api:1', build: 'api' } });
+
+  expect(plan.warnings).toContainEqual(expect.objectContaining({ code: 'missing-program', level: 'failure' }));
 });
 
 describe('an own proxy', () => {

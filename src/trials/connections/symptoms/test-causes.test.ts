@@ -79,7 +79,7 @@ it('asks who has the name or the address, and confirms only what that shows', as
   expect(test('getaddrinfo ENOTFOUND kafka-1')).toBe('gossip-port-closed');
   expect(test('getaddrinfo ENOTFOUND mail')).toMatch(/^unknown-name!/);
   expect(test('getaddrinfo ENOTFOUND mail', 'tool')).toBe('unknown-name ignored-name');
-  expect(test('getaddrinfo ENOTFOUND api.example.com')).toBe('unknown-name');
+  expect(test('getaddrinfo ENOTFOUND api.example.com')).toBe('outside-name-server unknown-name');
   expect(test('getaddrinfo ENOTFOUND agent')).toMatch(/^no-shared-network! Connect to the address of a node/);
   expect(test('getaddrinfo ENOTFOUND local', 'agent')).toMatch(/^no-shared-network! Publish a port of local/);
 
