@@ -100,7 +100,7 @@ it('lists the routes in container labels only with the Docker provider', async (
   await proxy.change({ proxy: withFlags(['--providers.docker.exposedbydefault=false']) });
   expect(proxy.tryAll()).toEqual({
     near: 'forward s_near/ 200',
-    far: 'forward s_far/ 200, unknown providers.docker',
+    far: 'forward s_far/ 200',
   });
   expect([proxy.statusOf('near.test'), proxy.statusOf('far.test')]).toEqual([200, 404]);
 });
