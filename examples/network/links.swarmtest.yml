@@ -53,6 +53,14 @@ tests:
       - heal: all
       - expect: {request: {from: client, url: "http://web"}}
 
+  a node advertises an address behind NAT:
+    steps:
+      - deploy: app
+      - advertise: {node: swarm-2, place: nat}
+      - expect: {request: {from: client, url: "http://web", fails: true, cause: advertised-address}}
+      - heal: all
+      - expect: {request: {from: client, url: "http://web"}}
+
   a name keeps the address of a task that has gone:
     steps:
       - deploy: app

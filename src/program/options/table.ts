@@ -147,6 +147,7 @@ export const commands = {
       'cut NODE': 'Disconnect a node from the network',
       'block NODE 4789|7946|2377|esp': 'Close a port of the swarm on a node, as a firewall does',
       'mtu NODE [BYTES]': 'Drop overlay packets above BYTES (1400) on the path to a node',
+      'advertise NODE nat|vpn|docker0': 'Let a node advertise an address that overlay packets don’t reach',
       'offload NODE': "Make a node's network card write wrong checksums",
       'no-ipvs NODE': "Remove IPVS from a node's kernel, as in an LXC container",
       'stale TASK [NODE]': 'Stop a task, but leave its DNS record on one node or on all',
@@ -292,6 +293,7 @@ export const commands = {
         text: 'Docker context of a swarm to test the error against. It is only read',
       },
       host: shared.targetSwarm.host,
+      all: { text: 'List all causes of a symptom, and not only the three likeliest' },
       format: shared.format('json', 'markdown'),
     },
     notes: [

@@ -24,6 +24,8 @@ export interface DeployCommand {
   readonly files: readonly WrittenPath[];
   /** Undefined if an unknown variable gives the name. */
   readonly name: string | undefined;
+  /** The name with `anyText`, if only a part of it is unknown. */
+  readonly namePattern?: string;
   readonly prunes: boolean;
 }
 
@@ -117,7 +119,7 @@ class MadeFiles {
 /** Returns a command, unless it is a manual's example for any stack. */
 function toDeployCommand(files: readonly WrittenPath[], name: string, prunes: boolean): DeployCommand[] {
   if (files.length === 0) return [];
-  if (name.includes(anyText)) return [{ files, name: undefined, prunes }];
+  if (name.includes(anyText)) return [{ files, name: undefined, namePattern: name, prunes }];
 
   return stackName.test(name) && !placeholder.test(name) ? [{ files, name, prunes }] : [];
 }

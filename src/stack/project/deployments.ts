@@ -19,6 +19,8 @@ import type { ProjectStack } from './types';
 export interface Deployment {
   readonly files: ProjectStack['files'];
   readonly name: string | undefined;
+  /** The name if one variable completes both it and the file's, as in `shop-$STAGE` and `stack.$STAGE.yml`. */
+  readonly likelyName?: string | undefined;
   /** The file with the command. */
   readonly script: string;
   /** False if the command's path only fits these files through an unknown variable, and may mean others. */
@@ -131,8 +133,22 @@ function listDeployments(command: DeployCommand, matches: readonly Match[], scri
     const isTest = isForTests([name ?? '', ...chosen, script.path].map(baseName).join('/'));
     const rank = 4 * Number(!isCertain) + 2 * Number(isTest) + Number(script.isManual);
     const files = [first, ...overrides] as const;
-    return { ...shared, files, loadsDotEnv: isLoaded, rank };
+    return { ...shared, files, likelyName: completeName(command, files), loadsDotEnv: isLoaded, rank };
   });
+}
+
+/** Fills the unknown part of a stack's name with the text that stands for the unknown part of a file's name. */
+function completeName(
+  { namePattern = '', files: written }: DeployCommand,
+  files: readonly string[],
+): string | undefined {
+  const [pattern = '', ...others] = written.map(({ path }) => baseName(path)).filter((name) => name.includes(anyText));
+  const [start = '', end, more] = pattern.split(anyText);
+  const file = files.map(baseName).findLast((name) => fitsPattern(pattern, name));
+  if (!file || end === undefined || more !== undefined || others.length > 0) return undefined;
+
+  const name = namePattern.replace(anyText, file.slice(start.length, file.length - end.length));
+  return namePattern.includes(anyText) && namePattern !== anyText && /^[a-z\d][\w-]*$/i.test(name) ? name : undefined;
 }
 
 const composeFiles = ['compose.yaml', 'compose.yml', 'docker-compose.yaml'];

@@ -79,7 +79,7 @@ function nameVersions(stacks: readonly Candidate[], { twins, unsure, stated }: N
 
   for (const [variant, alone] of nameStacks([...twins.keys()], stated)) {
     const twin = twins.get(variant);
-    names.set(variant, variant.deployed?.name ?? (twin && names.get(twin)) ?? alone);
+    names.set(variant, variant.deployed?.name ?? variant.matched?.likelyName ?? (twin && names.get(twin)) ?? alone);
   }
   return names;
 }

@@ -76,7 +76,8 @@ export function nameStacks(
   stated: ReadonlyMap<Candidate, string> = new Map(),
 ): Map<Candidate, string> {
   const givenName = ({ deployed, matched }: Candidate) => (deployed ?? matched)?.name;
-  const names = new Map(candidates.map((one) => [one, givenName(one) ?? nameFromPath(one.files[0], one.loaded)]));
+  const guessName = (one: Candidate) => one.matched?.likelyName ?? nameFromPath(one.files[0], one.loaded);
+  const names = new Map(candidates.map((one) => [one, givenName(one) ?? guessName(one)]));
   const guessed = candidates.filter((one) => givenName(one) === undefined);
 
   // The folder of `shop/deploy/stack.yml` and `blog/deploy/stack.yml` evidently says nothing about the stack.

@@ -111,7 +111,7 @@ export const isOnlyInManual = ({ deployed }: Candidate, other: Candidate): boole
 
 /** Equal services alone prove nothing, as many stacks have a `web` with nginx. So the paths must be related too. */
 function areVariants(a: Traits, b: Traits): boolean {
-  const [one, other] = [a, b].map(({ candidate }) => candidate.deployed?.name);
+  const [one, other] = [a, b].map(({ candidate }) => candidate.deployed?.name ?? candidate.matched?.likelyName);
   // Two deployed names are two stacks. But staging that can't run beside production is meant for another swarm.
   const isOutdated = !a.hasStageWord && !b.hasStageWord && isOnlyInManual(b.candidate, a.candidate);
   const areNamedApart = one && other && one !== other && !isOutdated;

@@ -57,6 +57,8 @@ export function faultText(fault: LabFault, containerName: (id: string) => string
         label: t('The path to {0} drops large packets', fault.node),
         detail: t('Packets larger than {0} bytes', fault.largest),
       };
+    case 'wrong address':
+      return { label: t('{0} advertises a wrong address', fault.node), detail: planeDetail('data') };
     case 'checksum offload':
       return {
         label: t('{0} has a faulty checksum offload', fault.node),
@@ -100,6 +102,7 @@ export function faultIcon(kind: LabFault['kind']): string {
       return 'debug-disconnect';
     case 'packet loss':
     case 'large packets':
+    case 'wrong address':
     case 'checksum offload':
     case 'no ipvs':
       return 'pulse';
