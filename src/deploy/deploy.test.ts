@@ -2,6 +2,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { TransportRequest } from '../client/transport';
 import { readRecords } from '../stack/releases/record';
+import { removeObjects } from './clean-up';
 import { openSwarm, tagged } from './testing/machine';
 
 const { newStack, client, trial, carryOut, intercept, dropAt } = await openSwarm();
@@ -134,6 +135,17 @@ describe('an unchanged stack', () => {
   it('gets a record if a variable has become a default', async () => {
     const file = single({ image: 'acme/a:${TAG:-1}' });
     expect(await deployAgain(file, {}, { env: { TAG: '1' } })).toEqual({ ...idle, writes: true, record: 2 });
+  });
+
+  it('is replaced if another client rolls a service back meanwhile', async () => {
+    const stack = newStack();
+    await stack.deploy(pair(1));
+    async function onSent() {
+      for (const fix of ['FIX=1', 'FIX=2']) await stack.hotfix('a', fix);
+      const { ID, Version, Spec } = await client.services.inspect(`${stack.name}_a`);
+      await client.services.update(ID, Version.Index, Spec, { rollback: 'previous' });
+    }
+    expect((await stack.deploy(pair(1), { loginOf: () => 'e30=', dialogs: { onSent } })).outcome).toBe('replaced');
   });
 
   it('is no longer unchanged with another label of a config', async () => {
@@ -493,6 +505,31 @@ describe('a rollback', () => {
     const TaskTemplate = { ContainerSpec: { Image: 'nginx' }, Networks: [{ Target: `${stack.name}_back` }] };
     await client.services.create({ Name: `guest-${stack.name}`, TaskTemplate });
     expect((await stack.rollBack('previous')).staying).toMatchObject([{ name: `${stack.name}_back` }]);
+  });
+
+  it.each([
+    ['network is in use by task 1', 2, 2, []],
+    ['network is in use by task 1', Infinity, 29, ['networks']],
+    ['permission denied', 1, 0, ['networks']],
+  ])('waits only for tasks that still hold a new network (%s, %d times)', async (message, times, pauses, staying) => {
+    const { name } = newStack();
+    await client.networks.create({ Name: name, Driver: 'overlay', Labels: { 'com.docker.stack.namespace': name } });
+    let left = times;
+    const through = intercept(({ method }) => (method === 'DELETE' && left-- > 0 ? refusal(400, message) : undefined));
+    const pause = vi.fn(async () => {});
+
+    const stay = await removeObjects(through, name, [{ kind: 'networks', name, release: 1 }], pause);
+    expect([stay.map(({ kind }) => kind), pause.mock.calls.length]).toEqual([staying, pauses]);
+  });
+
+  it('brings a server back whose broken version has completed like a job', async () => {
+    const stack = newStack();
+    const broken = { image: 'alpine', command: 'true', deploy: { restart_policy: { condition: 'on-failure' } } };
+    await stack.deploy({ services: { a: { image: 'acme/a:1' } } });
+    await stack.deploy({ services: { a: broken } }, { outcome: 'failed' });
+
+    await stack.rollBack('before-failure');
+    expect(await stack.describe()).toBe('a:1');
   });
 
   it('finds a secret that was created anew, and sends nothing without it', async () => {
