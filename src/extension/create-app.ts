@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import type { ClusterModel } from '../views/model/cluster-model';
 import { t } from '../views/model/l10n';
+import { nameObjects } from '../views/model/name-objects';
 import { Session } from '../views/session';
 import { createViewContext } from '../views/view-context';
 import type { App } from './app';
@@ -12,9 +13,10 @@ import { changeLastLesson, readLastLesson } from './cluster/saved-lesson';
 import { needNewCluster } from './cluster/settings';
 import { rememberPace, simulationOpener, timers } from './cluster/simulation';
 import { silenceLiveTrial } from './doctor/silences';
+import { contentKeys } from './manifest/content-keys';
 import { backgroundTrials } from './thread/trials';
 import { setIsReal } from './ui/errors';
-import { notify } from './ui/notify';
+import { notify, setObjectNamer } from './ui/notify';
 
 /** The delay between a change and saving the elapsed time, in wall-clock milliseconds. */
 const CHECKPOINT_DELAY = 5_000;
@@ -61,6 +63,7 @@ export function createApp(context: vscode.ExtensionContext): App {
   });
   void resumeConnection(context.workspaceState, active);
   setIsReal(() => active.real !== undefined);
+  setObjectNamer((text) => nameObjects(model, text));
 
   let checkpoint: ReturnType<typeof setTimeout> | undefined;
   const stop = model.onDidChange((change) => {
@@ -167,6 +170,7 @@ function updateContextKeys(
     'swarmscope.guest': guest && file === undefined,
     'swarmscope.lesson': isInLesson,
     'swarmscope.readOnly': readOnly,
+    ...contentKeys(model),
     'swarmscope.time': !clock ? 'none' : clock.present ? 'past' : clock.paused ? 'paused' : 'running',
   };
   for (const [key, value] of Object.entries(keys)) {

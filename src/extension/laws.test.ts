@@ -3,10 +3,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
+import { isTrue } from './testing/claims';
 import type { EditorWindow } from './testing/editor-window';
 import { openWindow, wait, waitForNotices } from './testing/editor-window';
 import type { Notice } from './testing/fake-editor';
 import { editor } from './testing/fake-editor';
+import { HastyUser } from './testing/hasty-user';
 import type { Choose, Work } from './testing/learner';
 import { chooseAction, countPausedUpdates, readWork, serviceNames } from './testing/learner';
 
@@ -45,6 +47,7 @@ interface History {
 }
 
 const lineage = (reached: Reached | undefined): Reached[] => (reached ? [reached, ...lineage(reached.before)] : []);
+const rawID = /\b[a-z0-9]{25}\b/;
 const rawText = /\{id\}|\b(POST|PUT|DELETE) \/|\b[a-z0-9]{25}\b|\b[0-9a-f]{12,}\b/;
 
 class Learner {
@@ -56,8 +59,8 @@ class Learner {
   /** The state that the button of each notification is about. */
   readonly #buttons = new Map<Notice, Reached>();
 
-  constructor(window: EditorWindow, numbers: number[], work: Work) {
-    this.#choose = (choices) => choices[(numbers.pop() ?? 0) % choices.length] as (typeof choices)[number];
+  constructor(window: EditorWindow, choose: Choose, work: Work) {
+    this.#choose = choose;
     this.#window = window;
     this.#own = { present: { work }, undone: [] };
   }
@@ -255,7 +258,8 @@ class Learner {
       listed('nodes').map(({ label }) => label),
       law,
     ).toEqual(nodes);
-    expect(offered, law).toEqual({ services: services.length > 0 ? services : 'none', nodes });
+    const drainable = nodes.filter((node) => work.nodes[node] !== 'drain');
+    expect(offered, law).toEqual({ services: services.length > 0 ? services : 'none', nodes: drainable });
     // A failing service has no count while all its tasks run.
     for (const { label, description } of listed('services'))
       expect(description, law).toMatch(new RegExp(`/${work.services[label]?.replicas}\\b|^update paused$`));
@@ -273,14 +277,37 @@ class Learner {
   }
 }
 
-it.each(seeds)(`nothing is lost and nothing false is shown in ${stepCount} random steps (seed %i)`, async (seed) => {
-  const window = await openWindow(seed);
+async function chooserFor(seed: number): Promise<Choose> {
   const numbers = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 30 * stepCount });
-  const learner = new Learner(window, numbers, readWork(await window.cluster()));
+  return (choices) => choices[(numbers.pop() ?? 0) % choices.length] as (typeof choices)[number];
+}
+
+/** Takes a user's steps, and compares each notification with the simulation as soon as it appears. */
+async function follow(window: EditorWindow, user: Learner | HastyUser): Promise<void> {
+  const untrue: string[] = [];
+  editor.onNotice = async (notice) => {
+    const cluster = await window.cluster().catch(() => undefined);
+    if ((cluster && !isTrue(cluster, notice)) || rawID.test(notice.text)) untrue.push(notice.text);
+  };
+
   try {
-    for (let step = 0; step < stepCount; step++) await learner.takeStep();
+    for (let step = 0; step < stepCount; step++) {
+      await user.takeStep();
+      expect(untrue, `LAW: what a notification says is true at that moment, without raw IDs: ${untrue}`).toEqual([]);
+    }
   } catch (error) {
-    (error as Error).message += `\nafter: ${learner.steps.join('; ')}`;
+    (error as Error).message += `\nafter: ${user.steps.join('; ')}`;
     throw error;
   }
+}
+
+it.each(seeds)(`nothing is lost and nothing false is shown in ${stepCount} random steps (seed %i)`, async (seed) => {
+  const window = await openWindow(seed);
+  await follow(window, new Learner(window, await chooserFor(seed), readWork(await window.cluster())));
+});
+
+it.each(chosen)(`each notification is true for a hasty user in ${stepCount} random steps (seed %i)`, async (seed) => {
+  const window = await openWindow();
+  editor.acceptsDialogs = false;
+  await follow(window, new HastyUser(window, await chooserFor(seed)));
 });

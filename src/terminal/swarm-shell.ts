@@ -1,2 +1,2 @@
 export { readNetworkCreate } from './docker/network/request';
-export { readServiceCreate, readServiceUpdate } from './docker/service/typed';
+export { listServiceFlags, readServiceCreate, readServiceUpdate } from './docker/service/typed';

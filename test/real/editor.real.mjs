@@ -97,7 +97,7 @@ export default async function test(swarm, step, workbench) {
     await swarm.docker('service', 'update', '--quiet', ...update, 'shop_web');
     await workbench.hoverShows('Services', /^web\s*3\/3/, 'acme/web:2');
     await workbench.rowMenu('Services', /^web\s*3\/3/, 'Roll Back Service');
-    await workbench.dialog('Roll back the service shop_web?', 'Continue');
+    await workbench.dialog('Roll back the service shop_web?', 'Roll Back');
     await workbench.until(
       async () => (await inspect('shop_web', '{{.UpdateStatus.State}}')) === 'rollback_completed',
       'the rollback',

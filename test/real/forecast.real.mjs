@@ -51,7 +51,7 @@ export default async function test(swarm, step, workbench) {
       text,
       /acme\/web:3 → acme\/web:1.*No service goes down.*the number of running tasks changes from 1 to 2/s,
     );
-    await workbench.dialog('Roll back the service shop_web?', 'Continue');
+    await workbench.dialog('Roll back the service shop_web?', 'Roll Back');
     await until(async () => (await updateState()) === 'rollback_completed', 'the rollback');
     const tasks = await running('shop_web');
     assert.equal(tasks.length, 2);
@@ -62,7 +62,7 @@ export default async function test(swarm, step, workbench) {
     await swarm.docker('service', 'update', '--quiet', '--update-delay', '0s', '--image', 'acme/web:2', 'shop_web');
     const text = await forecast('Roll Back Service', 'shop_web', 'Roll back the service shop_web?');
     assert.match(text, /shop_web is down for about/);
-    await workbench.dialog('Roll back the service shop_web?', 'Continue');
+    await workbench.dialog('Roll back the service shop_web?', 'Roll Back');
     await until(async () => (await updateState()) === 'rollback_completed', 'the rollback');
     const ids = (await swarm.docker('service', 'ps', '--quiet', 'shop_web')).split('\n');
     const tasks = JSON.parse(await swarm.docker('inspect', ...ids));

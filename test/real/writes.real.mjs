@@ -53,7 +53,7 @@ export default async function test(swarm, step, workbench) {
     await swarm.docker('service', 'rollback', '--detach', 'shop_web');
     await reaches('shop_web', 'rollback_completed');
     const version = await field('shop_web', '.Version.Index');
-    await workbench.dialog('Roll back the service', 'Continue');
+    await workbench.dialog('Roll back the service', 'Roll Back');
     assert.match(await workbench.dialogText('Nothing was sent'), /shop_web image: acme\/web:2 → acme\/web:1/);
     await workbench.shot('conflict');
     await workbench.dialog('Nothing was sent', 'Forecast Again');
@@ -81,7 +81,7 @@ export default async function test(swarm, step, workbench) {
     await node.docker('kill', id);
     await reaches('shop_api', 'paused');
     assert.notEqual(await field('shop_api', '.Version.Index'), version);
-    await workbench.dialog('Roll back the service', 'Continue');
+    await workbench.dialog('Roll back the service', 'Roll Back');
     await reaches('shop_api', 'rollback_completed');
     assert.equal(await image('shop_api'), 'acme/web:1');
   });

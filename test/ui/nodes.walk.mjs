@@ -60,7 +60,7 @@ export default async function walk(workbench, step) {
     await workbench.webview('.verdict:has-text("Done after")');
     await workbench.runCommand('View: Close All Editors');
     await workbench.runCommand('Swarmscope: Rebalance Tasks');
-    await workbench.notification('already spread evenly');
+    await workbench.notification('would spread the tasks no better');
   });
 
   await step('a removal needs no confirmation, and Undo and Redo go back and forth', async () => {

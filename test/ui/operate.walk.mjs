@@ -53,13 +53,10 @@ async function createServices(workbench, step) {
     await workbench.openContainer('Swarmscope');
     await workbench.row('Nodes', 'swarm-1');
     const wanted = {
-      rolling: 'Update Image',
-      rollback: 'Roll Back',
-      scale: 'Scale Service',
       drain: 'Drain Node',
       alias: 'Copy Aliases',
       dns: 'Ask DNS',
-      secret: 'Rotate Secret',
+      secret: 'Create Secret',
     };
     for (const [word, title] of Object.entries(wanted))
       await workbench.until(
@@ -135,12 +132,34 @@ async function manageSecrets(workbench, step) {
     await workbench.row(data, /^web\s*\/run\/secrets\/key$/);
     await workbench.shot('rotating');
     await workbench.notification('key_v2 replaces key');
-    await run('Remove Secret…', 'key');
+    await workbench.rowMenu(data, /^key\s*kept for a rollback of web/, 'Remove Secret…');
+    await workbench.dialogText('you can no longer roll back web');
+    await workbench.shot('needed-by-rollback');
+    await workbench.dialog('Remove key?', 'Remove');
     await workbench.page
       .getByText(/secret\sremove\skey/)
       .first()
       .waitFor();
-    await workbench.rows(data, 'no service uses it').waitFor({ state: 'detached' });
+    await workbench.rows(data, 'kept for a rollback').waitFor({ state: 'detached' });
+  });
+
+  await step('typing the verb of a common command finds it before our other commands', async () => {
+    const wanted = {
+      undo: 'Undo',
+      redo: 'Redo',
+      scale: 'Scale Service',
+      deploy: 'Deploy Stack',
+      'roll back': 'Roll Back Service',
+      drain: 'Drain Node',
+      plan: 'Plan Stack',
+      diagnose: 'Diagnose This Swarm',
+      rotate: 'Rotate Secret',
+      rebalance: 'Rebalance Tasks',
+    };
+    // The palette sorts by name, so VS Code's own Redo and Preferences come before all of ours.
+    const firstOfOurs = async (verb) => (await workbench.commands(verb)).find((one) => one.startsWith('Swarmscope: '));
+    for (const [verb, title] of Object.entries(wanted))
+      await workbench.until(async () => (await firstOfOurs(verb))?.includes(title), `${title} first for ${verb}`);
   });
 }
 
@@ -148,14 +167,15 @@ async function labelNodes(workbench, step) {
   const { run, create, select } = editorActions(workbench);
 
   await step('Edit Node Labels adds a label, and drain, restart and remove work on several selected rows', async () => {
-    await run('Edit Node Labels…', 'swarm-2');
+    await workbench.rowMenu('Nodes', 'swarm-2', 'Edit Node Labels…');
     await workbench.answer('Add an entry', 'disk=ssd');
     await workbench.question('docker node update --label-add disk=ssd swarm-2');
     await workbench.pick('Add an entry', 'Apply the changes');
     await select('Nodes', 'swarm-2', 'swarm-3');
     await workbench.rowMenu('Nodes', 'swarm-3', 'Drain Node');
     await workbench.row('Nodes', /^swarm-2\s*Drain · 0/);
-    await run('Edit Node Labels…', 'swarm-2');
+    await select('Nodes', 'swarm-3');
+    await workbench.rowMenu('Nodes', 'swarm-2', 'Edit Node Labels…');
     await workbench.quickRow('disk').waitFor();
     await workbench.press('Escape');
     await select('Services', /^util/, /^web/);

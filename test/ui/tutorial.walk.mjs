@@ -322,6 +322,7 @@ async function goBeyondTutorial(workbench, step, look) {
     await updateImage('site', 'nginx:1.28');
     await workbench.runCommand('View: Close All Editors');
     await workbench.rowMenu('Services', /^site/, 'Roll Back Service');
+    await workbench.pick('Roll back the service site?', 'Roll Back to nginx:1.27');
     await workbench.statusItem('Rolling back site to nginx:1.27');
     await assertReplaced(await verdict('Rolled back after'), 2, '1.28', '1.27');
   });

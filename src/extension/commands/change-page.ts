@@ -9,6 +9,7 @@ import { trials } from '../thread/trials';
 import { showError } from '../ui/errors';
 import { setTabIcon } from '../ui/older-editors';
 import type { Command } from './command';
+import type { Confirmation } from './confirm-write';
 import type { ForecastFacts } from './forecast-text';
 
 export const linkTo = (command: string, argument: object): string =>
@@ -67,7 +68,12 @@ export const presentTime = (): string =>
   new Date().toLocaleString(vscode.env.language, { dateStyle: 'medium', timeStyle: 'short' });
 
 /** Shows a whole forecast. Its button closes the page, and calls `apply`. */
-export function showChangePage(app: App, question: string, facts: ForecastFacts, apply: () => Promise<unknown>): void {
+export function showChangePage(
+  app: App,
+  { question, button }: Pick<Confirmation, 'question' | 'button'>,
+  facts: ForecastFacts,
+  apply: () => Promise<unknown>,
+): void {
   const panel = openPlanPanel(t('Forecast of the change to {0}', facts.swarm), {
     viewColumn: vscode.ViewColumn.Active,
   });
@@ -85,7 +91,14 @@ export function showChangePage(app: App, question: string, facts: ForecastFacts,
   });
 
   const lineUrl = (path: string, line: number) => linkToLine(vscode.Uri.file(path), line);
-  const options = { question, lineUrl, applyLink: offer.link, time: presentTime(), nonce: crypto.randomUUID() };
+  const options = {
+    question,
+    action: button,
+    lineUrl,
+    applyLink: offer.link,
+    time: presentTime(),
+    nonce: crypto.randomUUID(),
+  };
   panel.webview.html = forecastPage(facts, options);
 
   if (typeof facts.forecast === 'string') return;

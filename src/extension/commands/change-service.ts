@@ -1,12 +1,10 @@
 import * as vscode from 'vscode';
 import type { Service, ServiceSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import { isSameValue, repeatEdit } from '../../trials/run/prepared/edits';
 import type { Write } from '../../trials/run/prepared/prepare';
 import { checkCount, checkImage } from '../../views/model/forms/checks';
 import { isGlobal, replaceNetworks, replicas, withForceUpdate, withReplicaCount } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
-import { previousImage } from '../../views/model/rollback';
 import type { RowObject } from '../../views/model/rows/rows';
 import { networkName } from '../../views/model/rows/service-rows';
 import type { App } from '../app';
@@ -15,11 +13,11 @@ import { dockerCommand } from '../forms/docker-command';
 import { formPlace } from '../forms/place';
 import { restartQuestion } from '../forms/restart-question';
 import { updateCommand } from '../forms/service-command';
-import { checkTypedUpdate, readTypedUpdate, typedUpdateCommand } from '../forms/typed-update';
+import { checkTypedUpdate, completeTag, readTypedUpdate, typedUpdateCommand } from '../forms/typed-update';
 import { variableQuestions } from '../forms/variable-questions';
-import { notifyChange } from '../timeline/undo';
 import type { ProgressOptions } from '../ui/convergence';
 import { converge, showProgress } from '../ui/convergence';
+import { endCommand, showsSteps } from '../ui/ending';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import type { CommandInput } from './command';
@@ -28,6 +26,7 @@ import { revertWrite, sendWrite } from './confirm-write';
 import type { SendOptions } from './send-service';
 import { imageOfSpec, sendService } from './send-service';
 import { settingsMenu, withFields, withoutDigest } from './service-questions';
+import { serviceChoices } from './what-fits';
 
 /** Sends a changed spec and tracks the update: with a progress notification, or by waiting if a program asked to. */
 async function send(
@@ -46,7 +45,7 @@ async function send(
 }
 
 /** Shows the picture of the update that a person's change starts on a simulated swarm, if it starts one. */
-function watchRollout(app: App, input: CommandInput, before: Service): void {
+export function watchRollout(app: App, input: CommandInput, before: Service): void {
   if (input.form || !app.model.simulated) return;
 
   const call = { service: before.ID, after: before.UpdateStatus?.StartedAt ?? 'never' };
@@ -72,7 +71,13 @@ export async function scaleService(
   app: App,
   input: CommandInput,
 ): Promise<{ service: string; replicas: number } | undefined> {
-  const object = await commandTarget(app, 'service', input);
+  const none = t('All services are global, so the number of nodes decides the number of their tasks.');
+  const object = await commandTarget(
+    app,
+    'service',
+    input,
+    serviceChoices(app, ({ Spec }) => !isGlobal(Spec), none),
+  );
   if (!object) return undefined;
   const service = await app.client.services.inspect(object.id);
   // Bind the client to this swarm, so that a revert applies to it even if the editor shows another swarm by then.
@@ -86,7 +91,7 @@ export async function scaleService(
       const former = replicas((sent[0]?.before?.spec as ServiceSpec | undefined) ?? service.Spec) ?? 1;
       const done = t('{0} scaled to {1}', object.name, count);
       const revert = () => revertWrite(app, client, sent, () => track(former));
-      return track(count, former === count ? {} : { done, revert });
+      return track(count, { done, sent, revert });
     };
     await sendService(app, client, edit(service.Spec), { ...input.sender, service, edit, after });
     return count;
@@ -132,7 +137,7 @@ export async function updateImage(app: App, input: CommandInput): Promise<{ serv
   const object = await commandTarget(app, 'service', input);
   if (!object) return undefined;
   const service = await app.client.services.inspect(object.id);
-  const suggested = app.model.health.of(service.ID)?.suggestedImage;
+  const suggested = input.target ?? app.model.health.of(service.ID)?.suggestedImage;
   const prompt = suggested
     ? t('The image {0} is probably a typo for {1}.', imageOfSpec(service.Spec), suggested)
     : t('Image of the tasks, such as nginx:1.25, and any flags such as --update-delay 5s');
@@ -147,6 +152,7 @@ export async function updateImage(app: App, input: CommandInput): Promise<{ serv
         prompt,
         value: (text) => text,
         check: (text) => checkTypedUpdate(text, object.name),
+        correct: (text) => completeTag(text, imageOfSpec(service.Spec)),
         write: (text) => text,
       },
     ],
@@ -164,12 +170,15 @@ export async function updateImage(app: App, input: CommandInput): Promise<{ serv
 /** Asks for the variables without which a service's image doesn't start, and adds them. */
 export async function addMissingVariable(app: App, input: CommandInput): Promise<{ service: string } | undefined> {
   if (input.form) return updateService(app, input);
-  const object = await commandTarget(app, 'service', input);
+
+  const questions = variableQuestions();
+  const lacksVariable = ({ Spec }: Service) => questions.some(({ when }) => when?.(Spec));
+  const none = t('Each service has all the variables that its image is known to need.');
+  const object = await commandTarget(app, 'service', input, serviceChoices(app, lacksVariable, none));
   if (!object) return undefined;
 
   const service = await app.client.services.inspect(object.id);
-  const questions = variableQuestions();
-  if (!questions.some(({ when }) => when?.(service.Spec)))
+  if (!lacksVariable(service))
     throw new Error(t('{0} has all the variables that its image is known to need.', object.name));
 
   return runWizard(quickInput, {
@@ -178,7 +187,7 @@ export async function addMissingVariable(app: App, input: CommandInput): Promise
     questions,
     state: service.Spec,
     finish: async (spec) => {
-      if (!isSameValue(spec, service.Spec)) await send(app, input, service, spec, t('Updating {0}', object.name));
+      await send(app, input, service, spec, t('Updating {0}', object.name));
       return { service: object.id };
     },
   });
@@ -277,35 +286,6 @@ export async function restartServices(
   });
 }
 
-/** Runs `docker service rollback`, which restores the spec from before the last update. */
-export async function rollbackService(app: App, input: CommandInput): Promise<{ service: string } | undefined> {
-  const client = app.session.clientForCommand();
-  const object = await commandTarget(app, 'service', input);
-  if (!object) return undefined;
-
-  let first: Service | undefined;
-  const write: Write<{ service: string }> = async ({ services }) => {
-    const now = await services.inspect(object.id);
-    first ??= now;
-    // After somebody else's change, the engine's rollback would lead to the very spec that the user wants to leave.
-    const wanted = first.PreviousSpec && repeatEdit(first.Spec, first.PreviousSpec, now.Spec);
-    if (!wanted || isSameValue(wanted, now.PreviousSpec))
-      await services.update(now.ID, now.Version.Index, now.Spec, { rollback: 'previous' });
-    else if (!isSameValue(wanted, now.Spec)) await services.update(now.ID, now.Version.Index, wanted);
-    return { service: object.id };
-  };
-  return sendWrite(app, client, input.asking(t('Roll back the service {0}?', object.name)), write, () => {
-    app.model.touch(object.id);
-    if (first) watchRollout(app, input, first);
-
-    const image = first && previousImage(first);
-    const title = image
-      ? t('Rolling back {0} to {1}', object.name, image)
-      : t('Rolling back {0} to its previous settings', object.name);
-    return trackChange(app, input, [object.id], title, { isRollback: true });
-  });
-}
-
 /** Runs `docker service rm`. */
 export async function removeService(app: App, input: CommandInput): Promise<{ service: string } | undefined> {
   const client = app.session.clientForCommand();
@@ -320,8 +300,8 @@ export async function removeService(app: App, input: CommandInput): Promise<{ se
     await actOnEach(objects, ({ id }) => services.remove(id));
     return { service: objects[0].id };
   };
-  return sendWrite(app, client, input.askingToRemove(question, detail), write, () => {
+  return sendWrite(app, client, input.askingToRemove(question, detail), write, (_, sent) => {
     app.model.touch(objects[0].id);
-    if (!input.form) notifyChange(app, t('Removed: {0}.', joinObjectNames(objects)));
+    if (!input.form) endCommand(app, { text: t('Removed: {0}.', joinObjectNames(objects)), isTrue: showsSteps(sent) });
   });
 }

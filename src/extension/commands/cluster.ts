@@ -8,8 +8,9 @@ import type { RowObject } from '../../views/model/rows/rows';
 import { byName } from '../../views/model/rows/rows';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';
-import { notifyChange, undoButton } from '../timeline/undo';
+import { undoButton } from '../timeline/undo';
 import { confirm, notifyWithButtons } from '../ui/buttons';
+import { endCommand, showsSteps } from '../ui/ending';
 import { notifyProgress } from '../ui/notify';
 import { throwUnlessComplete } from './change-texts';
 import type { CommandInput } from './command';
@@ -68,10 +69,16 @@ export async function initSwarm(app: App, input: CommandInput): Promise<string |
   });
 }
 
+const dockersNetworks = new Set(['bridge', 'host', 'none', 'docker_gwbridge']);
+
 /** Runs `docker network rm`. The engine's refusal names a service only by its ID, so a user gets the names first. */
 export async function removeNetwork(app: App, input: CommandInput): Promise<{ network: string } | undefined> {
   const client = app.session.clientForCommand();
-  const objects = await commandTargets(app, 'network', input);
+  const { networks, services } = app.model.objects;
+  const used = new Set(services.values().flatMap((service) => attachmentsOf(service).map(({ Target }) => Target)));
+  const fits = ({ id, name }: RowObject) => !dockersNetworks.has(name) && !networks.get(id)?.Ingress && !used.has(id);
+  const none = t('Each network is in use, or is one of Docker’s own.');
+  const objects = await commandTargets(app, 'network', input, { fits, none });
   if (!objects) return undefined;
 
   const uses = input.form ? [] : await describeUses(client, objects);
@@ -84,8 +91,8 @@ export async function removeNetwork(app: App, input: CommandInput): Promise<{ ne
     await actOnEach(objects, ({ id }) => networks.remove(id));
     return { network: objects[0].id };
   };
-  return sendWrite(app, client, confirmation, write, () => {
-    if (!input.form) notifyChange(app, t('Removed: {0}.', names));
+  return sendWrite(app, client, confirmation, write, (_, sent) => {
+    if (!input.form) endCommand(app, { text: t('Removed: {0}.', names), isTrue: showsSteps(sent) });
   });
 }
 

@@ -4,7 +4,8 @@ import { isRecord } from '../../formats/collections';
 import { capitalized } from '../../formats/words';
 import { isDataType } from '../../views/model/data-listing';
 import { t } from '../../views/model/l10n';
-import { usersByName, usersText } from '../../views/model/rows/data-rows';
+import { mapRollbackUsers } from '../../views/model/rollback';
+import { unusedText, usersByName, usersText } from '../../views/model/rows/data-rows';
 import { readMenuRow } from '../../views/model/rows/menu-row';
 import { hostname } from '../../views/model/rows/node-rows';
 import { selectedRows, TreeElement } from '../../views/model/rows/row-tree';
@@ -19,9 +20,11 @@ import type { App } from '../app';
 import type { Sender } from '../cluster/logins';
 import { changesSwarm } from '../manifest/commands';
 import { trials } from '../thread/trials';
+import { notifyWithButtons } from '../ui/buttons';
 import { showError } from '../ui/errors';
 import { notify } from '../ui/notify';
 import type { Confirmation } from './confirm-write';
+import type { Choices } from './what-fits';
 
 /** A command's argument: a tree row, the fields of a program's call, or nothing (from the palette). */
 export class CommandInput {
@@ -36,6 +39,9 @@ export class CommandInput {
 
   /** The list entries, such as node labels, that a diagnosis suggests adding. */
   readonly proposed: readonly string[] = [];
+
+  /** What a button has promised, such as an image or the fingerprint of a spec. */
+  readonly target: string | undefined;
 
   /** The stack that the row or the program names. */
   readonly stack: string | undefined;
@@ -55,6 +61,7 @@ export class CommandInput {
     else if (typeof argument === 'string') this.form = { id: argument };
     else if (typeof argument === 'object' && argument !== null) this.form = argument as Record<string, unknown>;
 
+    this.target = menuRow && isRecord(argument) && typeof argument.target === 'string' ? argument.target : undefined;
     this.stack = argument instanceof TreeElement ? stackNameOfRow(argument.row) : this.text('stack');
   }
 
@@ -94,16 +101,19 @@ export interface Command {
   readonly run: (app: App, input: CommandInput) => Promise<unknown>;
   /** True if the cluster is opened before the command runs, which is the default. */
   readonly opens?: boolean;
+  /** True if the command writes through a manager, and so can't work while all of them are off. */
+  readonly needsManager?: boolean;
 }
 
 /** Registers commands. Each opens the cluster first, and shows its errors unless a program is the caller. */
 export function registerAll(app: App, commands: readonly Command[]): void {
-  for (const { id, run, opens = true } of commands) {
+  for (const { id, run, opens = true, needsManager } of commands) {
     app.context.subscriptions.push(
       vscode.commands.registerCommand(`swarmscope.${id}`, async (argument?: unknown, selection?: unknown) => {
         const input = new CommandInput(argument, selection);
         try {
           if (opens) await app.start(true);
+          if (needsManager && !input.form && !(await checkManagerIsOn(app))) return undefined;
           if (app.real !== undefined && !input.form && changesSwarm(id)) trials.prepare();
           return await run(app, input);
         } catch (error) {
@@ -114,6 +124,18 @@ export function registerAll(app: App, commands: readonly Command[]): void {
       }),
     );
   }
+}
+
+/** Tells the user if all managers of the simulation are off, where Docker would advise creating a swarm. */
+export async function checkManagerIsOn(app: App): Promise<boolean> {
+  if (!app.model.simulated) return true;
+
+  const managers = (await app.client.lab.nodes()).filter(({ isManager }) => isManager);
+  if (managers.length === 0 || managers.some(({ power }) => power !== 'off')) return true;
+
+  const start = { label: t('Start Nodes'), run: () => vscode.commands.executeCommand('swarmscope.startNodes') };
+  notifyWithButtons(app.log, 'warning', t('No manager is on, so nothing can be changed.'), [start]);
+  return false;
 }
 
 /** Returns a form's title, marked if the form changes a real swarm. */
@@ -146,8 +168,9 @@ export async function commandTargets(
   app: App,
   type: ObjectType,
   input: CommandInput,
+  choices?: Choices,
 ): Promise<[RowObject, ...RowObject[]] | undefined> {
-  const first = await commandTarget(app, type, input);
+  const first = await commandTarget(app, type, input, choices);
   const others = input.selected.filter((object) => object.type === type && object.id !== first?.id);
   return first && [first, ...new Map(others.map((object) => [object.id, object])).values()];
 }
@@ -156,8 +179,13 @@ export async function commandTargets(
  * Returns the command's object: the row's, the one that a program names, or the user's pick. Returns undefined if the
  * user cancels, and throws the engine's "not found" for an unknown name.
  */
-export async function commandTarget(app: App, type: ObjectType, input: CommandInput): Promise<RowObject | undefined> {
-  if (input.row?.type === type) return input.row;
+export async function commandTarget(
+  app: App,
+  type: ObjectType,
+  input: CommandInput,
+  choices?: Choices,
+): Promise<RowObject | undefined> {
+  if (input.row?.type === type) return checkStillExists(app, input.row);
   if (input.form) {
     const wanted = input.text(type, 'id', 'name');
     if (wanted === undefined) throw new Error(`"${type}" is missing: the name or ID of the ${type}`);
@@ -167,16 +195,47 @@ export async function commandTarget(app: App, type: ObjectType, input: CommandIn
     await app.model.data.read();
     if (app.model.data.failures[type]) throw new Error(app.model.data.failures[type]);
   }
-  const items = pickerCandidates(app, type);
-  if (items.length === 0) {
-    void notify('information', whyUnknown(app.model) ?? emptyText(type));
+
+  const listFitting = () => pickerCandidates(app, type).filter(({ object }) => choices?.fits(object) ?? true);
+  let fitting = listFitting();
+  if (fitting.length === 0) {
+    await catchUp(app);
+    fitting = listFitting();
+  }
+  if (fitting.length === 0) {
+    const none = choices && pickerCandidates(app, type).length > 0 ? choices.none : emptyText(type);
+    void notify('information', whyUnknown(app.model) ?? none);
     return undefined;
   }
+
+  const items = fitting.map((item) => ({ ...item, ...choices?.describe?.(item.object.id) }));
   const picked = await vscode.window.showQuickPick(items, {
     placeHolder: pickerPrompt(app, type),
     matchOnDescription: true,
   });
   return picked?.object;
+}
+
+/** Lists the swarm again before a command denies an object, since the lists lag a little. A silent manager isn't asked. */
+async function catchUp({ model }: App): Promise<void> {
+  const { outage } = model.connection;
+  // The model records a failure as an outage, which the command then names.
+  if (!outage || outage.cause === 'managers-off') await model.refresh().catch(() => {});
+}
+
+/** A button outlives its service. After an *Undo*, the next service even gets the same ID. */
+export async function checkStillExists(app: App, row: RowObject): Promise<RowObject> {
+  const { services } = app.model.objects;
+  const isListed = () => services.get(row.id)?.Spec.Name === row.name;
+  if (row.type !== 'service' || isListed()) return row;
+
+  await catchUp(app);
+  if (isListed()) return row;
+
+  const gone = services.values().some(({ Spec }) => Spec.Name === row.name)
+    ? t('Another service has taken the name {0}. Choose it in the view Services.', row.name)
+    : t('The service {0} no longer exists.', row.name);
+  throw new Error(whyUnknown(app.model) ?? gone);
 }
 
 async function find(app: App, type: ObjectType, wanted: string): Promise<RowObject> {
@@ -269,7 +328,12 @@ export function pickerCandidates({ model }: App, type: ObjectType): Candidate[] 
       return [];
     default: {
       const users = usersByName(services.values(), type, model.data.named(type));
-      return model.data.named(type).map((object) => make(object, usersText(users.get(object.name))));
+      const waiting = mapRollbackUsers(services.values(), type);
+      return model.data
+        .named(type)
+        .map((object) =>
+          make(object, users.has(object.name) ? usersText(users.get(object.name)) : unusedText(waiting.get(object.id))),
+        );
     }
   }
 }

@@ -9,6 +9,8 @@ import { noConnections } from '../../views/connections/testing/no-connections';
 import { ClusterModel } from '../../views/model/cluster-model';
 import { applyForm } from '../../views/model/forms/service-settings';
 import { emptyService, withForceUpdate } from '../../views/model/forms/spec';
+import { TreeElement } from '../../views/model/rows/row-tree';
+import type { Row } from '../../views/model/rows/rows';
 import type { App } from '../app';
 import { withoutLab } from '../cluster/real';
 import type { Command } from '../manifest/commands';
@@ -20,6 +22,8 @@ import { StackPlans } from '../stacks/plan';
 import { PlanInputs } from '../stacks/plan-inputs';
 import { remove } from '../stacks/remove';
 import { trials } from '../thread/trials';
+import { notifyWithButtons } from '../ui/buttons';
+import type { Ending } from '../ui/ending';
 import { registerCommands } from '.';
 import { sendWrite } from './confirm-write';
 
@@ -99,8 +103,12 @@ vi.mock('../ui/buttons', async (original) => ({
   ) => {
     editor.notices.push(text);
     expect(buttons.map((button) => button?.label)).not.toContain('Undo');
-    editor.revert = buttons.find((button) => button?.label === 'Revert…')?.run;
+    editor.revert = buttons.find((button) => button?.label === 'Roll Back…')?.run;
   },
+}));
+vi.mock('../ui/ending', () => ({
+  showsSteps() {},
+  endCommand: (_: unknown, { text, buttons = [] }: Ending) => notifyWithButtons(app.log, 'information', text, buttons),
 }));
 vi.mock('../ui/convergence', () => ({
   showProgress: (...args: { revert?: never }[]) => (editor.revert = args[3]?.revert),
@@ -151,15 +159,21 @@ afterAll(async () => {
 
 const command =
   (name = '', fill: (state: never) => unknown = (state) => state) =>
-  (id: string) => {
+  (id: string, argument?: unknown) => {
     Object.assign(editor, { name, fill });
-    return editor.handlers.get(id)!();
+    return editor.handlers.get(id)!(argument);
   };
+const onRow = (type: 'secret' | 'config', name: string, use: ReturnType<typeof command>) => async (id: string) => {
+  const { ID } = await engine[`${type}s`].inspect(name);
+  return use(id, new TreeElement({ id: `${type}:${name}`, object: { type, id: ID, name } } as Row, undefined));
+};
 const named = (name: string) => command('', (form: object) => ({ ...form, name, text: 'content' }));
 const withImage = (Image: string) => (spec: ServiceSpec) => ({
   ...spec,
   TaskTemplate: { ...spec.TaskTemplate, ContainerSpec: { Image } },
 });
+let variableCount = 0;
+const withVariable = (spec: ServiceSpec) => applyForm(spec, { env: `TURN=${++variableCount}` });
 const variables = { env: {}, title: '' };
 const documents = {
   names: { remember: async () => {}, fileOf() {}, known: () => 'shop' },
@@ -180,21 +194,30 @@ const uses: Record<string, (id: string) => Promise<unknown>> = {
   updateService: command('web', withForceUpdate),
   async addMissingVariable(id) {
     await edit('web', withImage('postgres:17'));
+    await model.refresh();
     const withPassword = (spec: ServiceSpec) => applyForm(spec, { image: 'nginx:1.28', env: 'POSTGRES_PASSWORD=x' });
     return command('web', withPassword)(id);
   },
   restartService: command('web'),
-  rollbackService: command('web'),
+  rollbackService: (id) =>
+    edit('web', withVariable)
+      .then(() => model.refresh())
+      .then(() => command('web')(id)),
   rebalanceTasks: (id) => crowdOneNode('web').then(() => command()(id)),
   'a drag onto a network': () => joinNetworks(app, [{ kind: 'network', service: 'web', network: 'back' }]),
   'a new network in the DNS panel': () =>
     joinNetworks(app, [{ kind: 'network', service: 'web', network: 'front', isNew: true }]),
+  addSecretToService: onRow('secret', 'key', command('web')),
   rotateSecret: command('key', (form: object) => ({ ...form, text: 'new' })),
-  rotateConfig: command('site', (form: object) => ({ ...form, text: 'new' })),
+  rotateConfig: onRow(
+    'config',
+    'site',
+    command('', (form: object) => ({ ...form, text: 'new' })),
+  ),
   editNodeLabels: command('swarm-2', () => ['disk=ssd']),
-  activateNode: command('swarm-2'),
   pauseNode: command('swarm-2'),
   drainNode: command('swarm-2'),
+  activateNode: command('swarm-2'),
   promoteNode: command('swarm-2'),
   demoteNode: command('swarm-2'),
   deployStack: () => deploy(app, documents, shop),
@@ -303,6 +326,7 @@ const rivals: Record<string, readonly [Rival, RegExp]> = {
   updateService: onWeb,
   addMissingVariable: onWeb,
   restartService: onWeb,
+  addSecretToService: onWeb,
   rollbackService: onWeb,
   rebalanceTasks: onWeb,
   'a drag onto a network': onWeb,
@@ -330,7 +354,7 @@ const written = [...declined, 'write'];
 const stopped = [...declined, 'conflict'];
 
 it.each(Object.entries(uses))(
-  '%s and its Revert write only after the user accepts the forecast, and never after a conflicting change',
+  '%s and its Roll Back write only after the user accepts the forecast, and never after a conflicting change',
   async (id, use) => {
     expect(await eventsOf(() => use(id))).toEqual(declined);
     expect(editor.detail).toMatch(/goes down|is down for/);
@@ -348,9 +372,9 @@ it.each(Object.entries(uses))(
 
     editor.revert = undefined;
     expect(await eventsOf(() => use(id), accept)).toEqual(written);
-    // No service uses the rotated objects, so their Revert has nothing to send.
-    if (!editor.revert || id.startsWith('rotate')) return;
-    const later = id === 'deployStack' ? labels('services', 'shop_web') : rival;
+    if (!editor.revert) return;
+    const others: Record<string, Rival> = { deployStack: labels('services', 'shop_web'), rotateSecret: onWeb[0] };
+    const later = others[id] ?? rival;
     expect(await eventsOf(editor.revert, acceptAfter(later))).toEqual(stopped);
   },
 );
@@ -415,7 +439,7 @@ it('a deployment checks all its services before the first write, and names what 
   expect([await imageOf('two_a'), await imageOf('two_b')]).toEqual(['nginx:1.28', 'nginx:1.27']);
 });
 
-it('Revert of a deployment keeps later changes, to other services and to the same one', async () => {
+it('Roll Back of a deployment keeps later changes, to other services and to the same one', async () => {
   await edit('two_b', withImage('nginx:1.29'));
   await labels('services', 'two_a')();
   expect(await eventsOf(editor.revert!, accept)).toEqual(written);

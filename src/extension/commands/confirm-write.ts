@@ -26,6 +26,8 @@ export interface Confirmation {
   readonly button?: string;
   /** A warning shown with the forecast. The simulation asks about such a change only if it can't be undone. */
   readonly warning?: string;
+  /** A harm that the user wouldn't expect. It replaces the warning, and the simulation always asks about it. */
+  readonly risk?: string | undefined;
   /** True if the warning says that content is deleted, which a copy of the swarm can't show. */
   readonly deletesData?: boolean;
   /** True if a program called the command. No confirmation is shown then. */
@@ -78,10 +80,14 @@ class ChangeRun<T, R> {
 
     const proposal = unlessEmpty(await prepare());
     if (!proposal) return undefined;
-    const warning = proposal.warning ?? this.intent.warning;
-    const asks = warning !== undefined && !canUndo(this.app);
+    const warning = this.#warningOf(proposal);
+    const asks = this.intent.risk !== undefined || (warning !== undefined && !canUndo(this.app));
     if (asks && !(await confirm(this.intent.question, this.#button, warning))) return undefined;
     return this.#send(proposal);
+  }
+
+  #warningOf(proposal: Proposal<T>): string | undefined {
+    return this.intent.risk ?? proposal.warning ?? this.intent.warning;
   }
 
   async resume(proposal: Proposal<T>): Promise<R | undefined> {
@@ -91,17 +97,17 @@ class ChangeRun<T, R> {
 
   async #confirm(swarm: string, { proposal, cluster, changes, forecast }: Forecasted<T>): Promise<R | undefined> {
     const { question, deletesData } = this.intent;
-    const warning = proposal.warning ?? this.intent.warning;
+    const warning = this.#warningOf(proposal);
     const facts = { swarm, changes, forecast, warning, deletesData, notes: proposal.notes };
     const details = t('Show Details');
     // Enter presses the first button.
-    const buttons = isDangerous(facts) ? [details, this.#button] : [this.#button, details];
+    const buttons = this.intent.risk || isDangerous(facts) ? [details, this.#button] : [this.#button, details];
     const detail = forecastText(facts);
     const chosen = await vscode.window.showWarningMessage(question, { modal: true, detail }, ...buttons);
     if (chosen === this.#button) return this.#send(proposal);
 
     if (chosen === details)
-      showChangePage(this.app, question, facts, async () => {
+      showChangePage(this.app, this.intent, facts, async () => {
         // A page may stay open for hours, and its forecast also rests on the specs that the change doesn't touch.
         const isOutdated = cluster && (await haveSpecsChanged(this.client, cluster));
         return isOutdated ? this.resume(proposal) : this.#send(proposal);
@@ -186,6 +192,6 @@ export function revertWrite(
   sent: readonly SentStep[],
   after?: AfterWrite<string[]>,
 ): Promise<unknown> {
-  const confirmation = { question: t('Revert the change?'), button: t('Revert') };
+  const confirmation = { question: t('Roll back the change?'), button: t('Roll Back') };
   return sendWrite(app, client, confirmation, (to) => revertSteps(to, sent), after);
 }

@@ -7,7 +7,7 @@ import type { Flag } from '../forms/docker-command';
 import { dockerCommand } from '../forms/docker-command';
 import type { TypedNetwork } from '../forms/typed-network';
 import { readTypedNetwork } from '../forms/typed-network';
-import { notifyChange } from '../timeline/undo';
+import { endCommand, showsSteps } from '../ui/ending';
 import { quickInput } from '../wizard/quick-input';
 import type { WizardQuestion } from '../wizard/wizard';
 import { runWizard } from '../wizard/wizard';
@@ -36,8 +36,8 @@ export async function createNetwork(app: App, input: CommandInput): Promise<Crea
       client,
       input.asking(t('Create {0}?', form.name), t('Create')),
       ({ networks }) => networks.create(form.typed?.request ?? networkRequest(form)),
-      () => {
-        if (!input.form) notifyChange(app, t('Network {0} created.', form.name));
+      (_, sent) => {
+        if (!input.form) endCommand(app, { text: t('Network {0} created.', form.name), isTrue: showsSteps(sent) });
       },
     );
   if (input.form) return create({ ...input.form, name: input.text('name') ?? '', typed: undefined });

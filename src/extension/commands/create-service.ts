@@ -32,7 +32,7 @@ export async function createService(app: App, input: CommandInput): Promise<Serv
         ...input.sender,
         resolvesImage: resolvesImage(),
         networks: newNetworks(spec),
-        after: ({ ID }) => showConvergence(app, ID, t('Creating {0}', spec.Name || ID)),
+        after: ({ ID }) => showConvergence(app, ID, t('Creating {0}', spec.Name || t('the service'))),
       }),
   });
 }

@@ -1,5 +1,6 @@
+import { negate, once } from 'es-toolkit/function';
 import * as vscode from 'vscode';
-import type { SecretSpec, ServiceSpec } from '../../api';
+import type { SecretSpec, Service, ServiceSpec } from '../../api';
 import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
 import { fromBase64 } from '../../simulation/runtime/base64';
@@ -7,14 +8,16 @@ import { stackLabel } from '../../stack';
 import type { Write } from '../../trials/run/prepared/prepare';
 import { serviceContainerSpec, withContainerFields } from '../../views/model/forms/service-settings';
 import { t } from '../../views/model/l10n';
+import { mapRollbackUsers } from '../../views/model/rollback';
 import { usersByName, usersText } from '../../views/model/rows/data-rows';
-import type { DataType } from '../../views/model/rows/rows';
+import type { DataType, RowObject } from '../../views/model/rows/rows';
 import type { App } from '../app';
 import type { ContentForm, ContentKind } from '../forms/content';
 import { contentCommand, contentFormOf, contentQuestions, nameQuestion, readFormContent } from '../forms/content';
 import { chainCommands, dockerCommand } from '../forms/docker-command';
 import { updateCommand } from '../forms/service-command';
-import { notifyChange } from '../timeline/undo';
+import { serviceLists } from '../forms/service-lists';
+import { endCommand, showsSteps } from '../ui/ending';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import { trackChange } from './change-service';
@@ -22,6 +25,9 @@ import type { Command, CommandInput } from './command';
 import { actOnEach, commandTarget, commandTargets, formTitle, joinObjectNames } from './command';
 import type { AfterWrite } from './confirm-write';
 import { revertWrite, sendWrite } from './confirm-write';
+import type { SendOptions } from './send-service';
+import { sendService } from './send-service';
+import { serviceChoices } from './what-fits';
 
 interface Version {
   readonly id: string;
@@ -94,10 +100,31 @@ async function createVolume(app: App, input: CommandInput) {
   );
 }
 
+/** Returns a picker's test for objects that services use. It reads the lists once, after the picker has refreshed them. */
+function testForUse({ model }: App, type: DataType): (object: RowObject) => boolean {
+  const users = once(() => usersByName(model.objects.services.values(), type, model.data.named(type)));
+  return ({ name }) => users().has(name);
+}
+
+/** Docker removes a secret or config that only a rollback needs, and the tasks of that rollback then fail. */
+async function findRollbackRisk(client: EngineClient, type: DataType, objects: readonly RowObject[]) {
+  if (type === 'volume') return undefined;
+
+  const waiting = mapRollbackUsers(await client.services.list(), type);
+  const sentences = objects.flatMap(({ id, name }) => {
+    const users = waiting.get(id)?.join(', ');
+    return users ? t('Without {0}, you can no longer roll back {1}.', name, users) : [];
+  });
+  return sentences.length > 0 ? sentences.join(' ') : undefined;
+}
+
 const remove = (type: DataType) => async (app: App, input: CommandInput) => {
   const client = app.session.clientForCommand();
-  const objects = await commandTargets(app, type, input);
+  const fits = negate(testForUse(app, type));
+  const objects = await commandTargets(app, type, input, { fits, none: t('Services use all of them.') });
   if (!objects) return undefined;
+
+  const risk = input.form ? undefined : await findRollbackRisk(client, type, objects);
   const names = joinObjectNames(objects);
   const question =
     type === 'volume' ? t('Remove {0} from the node {1}?', names, app.model.nodeName) : t('Remove {0}?', names);
@@ -106,8 +133,8 @@ const remove = (type: DataType) => async (app: App, input: CommandInput) => {
     await actOnEach(objects, ({ id }) => to[`${type}s`].remove(id));
     return { [type]: objects[0].id };
   };
-  return sendWrite(app, client, { ...confirmation, deletesData: true }, write, () => {
-    if (!input.form) notifyChange(app, t('Removed: {0}.', names));
+  return sendWrite(app, client, { ...confirmation, deletesData: true, risk }, write, (_, sent) => {
+    if (!input.form) endCommand(app, { text: t('Removed: {0}.', names), isTrue: showsSteps(sent) });
   });
 };
 
@@ -162,7 +189,8 @@ async function moveUsers(client: EngineClient, kind: ContentKind, from: Version,
  */
 const rotate = (kind: ContentKind) => async (app: App, input: CommandInput) => {
   const client = app.session.clientForCommand();
-  const old = await commandTarget(app, kind, input);
+  const fits = testForUse(app, kind);
+  const old = await commandTarget(app, kind, input, { fits, none: t('No service uses any of them.') });
   if (!old) return undefined;
   const spec: SecretSpec = (await client[`${kind}s`].inspect(old.id)).Spec;
   if (spec.Driver)
@@ -179,13 +207,18 @@ const rotate = (kind: ContentKind) => async (app: App, input: CommandInput) => {
     : '';
 
   const track: AfterWrite<Rotation> = ({ name, services }, sent) => {
+    if (services.length === 0 && !input.form) {
+      const text = t('{0} is created. No service uses {1}, so none has changed.', name, old.name);
+      return endCommand(app, { text, isTrue: showsSteps(sent) });
+    }
+
     // A revert keeps the new version, because a secret's content can't be read back.
     const updates = sent.filter(({ action }) => action === 'update');
     const done =
       `${t('The new version {0} replaces {1}. The old version is kept so that you can roll back.', name, old.name)} ${inStack}`.trim();
     const revert = () =>
       revertWrite(app, client, updates, (ids) => trackChange(app, input, ids, t('Rolling back {0}', old.name)));
-    return trackChange(app, input, services, t('Rotating {0}', old.name), { done, revert });
+    return trackChange(app, input, services, t('Rotating {0}', old.name), { done, sent, revert });
   };
   const finish = async (form: ContentForm) => {
     const { name } = form;
@@ -220,6 +253,33 @@ const rotate = (kind: ContentKind) => async (app: App, input: CommandInput) => {
   });
 };
 
+/** Runs `docker service update --secret-add`. Asks for the service, or takes `{ secret, service, wait? }`. */
+async function addSecretToService(app: App, input: CommandInput): Promise<{ service: string } | undefined> {
+  const client = app.session.clientForCommand();
+  const secret = await commandTarget(app, 'secret', input);
+  if (!secret) return undefined;
+
+  const lacksIt = ({ Spec }: Pick<Service, 'Spec'>) =>
+    !serviceContainerSpec(Spec).Secrets?.some(({ SecretID }) => SecretID === secret.id);
+  const none = t('Each service has {0} already.', secret.name);
+  const object = await commandTarget(app, 'service', input, serviceChoices(app, lacksIt, none));
+  if (!object) return undefined;
+
+  await app.model.data.read();
+  const service = await client.services.inspect(object.id);
+  const { secrets } = serviceLists(app.model.data, '');
+  const edit = (Spec: ServiceSpec) =>
+    lacksIt({ Spec }) ? secrets.write([...secrets.read(Spec), secret.name], Spec) : Spec;
+  const after: SendOptions['after'] = (_, sent) => {
+    const done = t('{0} has the secret {1} at {2}.', object.name, secret.name, `/run/secrets/${secret.name}`);
+    const revert = () => revertWrite(app, client, sent);
+    return trackChange(app, input, [service.ID], t('Updating {0}', object.name), { done, sent, revert });
+  };
+
+  const response = await sendService(app, client, edit(service.Spec), { ...input.sender, service, edit, after });
+  return response && { service: service.ID };
+}
+
 /** Opens a copy of a config's content, from which *Rotate Config…* can make the next version. */
 async function showConfig(app: App, input: CommandInput): Promise<string | undefined> {
   const object = await commandTarget(app, 'config', input);
@@ -231,13 +291,14 @@ async function showConfig(app: App, input: CommandInput): Promise<string | undef
 }
 
 export const dataCommands: readonly Command[] = [
-  { id: 'createSecret', run: create('secret') },
-  { id: 'createConfig', run: create('config') },
+  { id: 'createSecret', run: create('secret'), needsManager: true },
+  { id: 'createConfig', run: create('config'), needsManager: true },
   { id: 'createVolume', run: createVolume },
-  { id: 'rotateSecret', run: rotate('secret') },
-  { id: 'rotateConfig', run: rotate('config') },
-  { id: 'removeSecret', run: remove('secret') },
-  { id: 'removeConfig', run: remove('config') },
+  { id: 'addSecretToService', run: addSecretToService, needsManager: true },
+  { id: 'rotateSecret', run: rotate('secret'), needsManager: true },
+  { id: 'rotateConfig', run: rotate('config'), needsManager: true },
+  { id: 'removeSecret', run: remove('secret'), needsManager: true },
+  { id: 'removeConfig', run: remove('config'), needsManager: true },
   { id: 'removeVolume', run: remove('volume') },
   { id: 'showConfig', run: showConfig },
 ];

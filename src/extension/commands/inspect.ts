@@ -11,7 +11,7 @@ import { inspectUri } from '../documents/inspect';
 import type { LogChannels } from '../documents/logs';
 import { notify } from '../ui/notify';
 import type { Command, CommandInput } from './command';
-import { commandTarget, pickerCandidates } from './command';
+import { checkStillExists, commandTarget, pickerCandidates } from './command';
 
 const types: readonly ObjectType[] = ['service', 'node', 'network', 'task', 'container', 'secret', 'config', 'volume'];
 
@@ -24,7 +24,7 @@ export async function anyTarget(
   input: CommandInput,
   kinds: readonly ObjectType[],
 ): Promise<RowObject | undefined> {
-  if (input.row && kinds.includes(input.row.type)) return input.row;
+  if (input.row && kinds.includes(input.row.type)) return checkStillExists(app, input.row);
   const named = kinds.find((kind) => input.text('type') === kind || input.text(kind) !== undefined);
   if (input.form) return commandTarget(app, named ?? (kinds[0] as ObjectType), input);
   const labels: Readonly<Partial<Record<ObjectType, string>>> = {

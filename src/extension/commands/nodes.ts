@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import type { LabNode, NodeAvailability, NodeRole, NodeSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
+import { isSameValue } from '../../trials/run/prepared/edits';
 import type { Write } from '../../trials/run/prepared/prepare';
 import { prepareChange } from '../../trials/run/prepared/prepare';
 import { parsePairs } from '../../views/model/forms/units';
@@ -10,7 +11,9 @@ import { byName } from '../../views/model/rows/rows';
 import type { App } from '../app';
 import { changedEntries, dockerCommand, toKeyValueStrings } from '../forms/docker-command';
 import { checkedPairs, listQuestion } from '../forms/list-question';
-import { notifyChange } from '../timeline/undo';
+import { takeBackButton } from '../timeline/undo';
+import type { Look } from '../ui/ending';
+import { endCommand, showsSteps } from '../ui/ending';
 import { notify } from '../ui/notify';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
@@ -28,14 +31,19 @@ import {
 import { revertWrite, runChange, sendWrite } from './confirm-write';
 import { requestsProposal } from './forecast-change';
 import { rebalanceButtons } from './rebalance';
+import { nodeChoices } from './what-fits';
 
 type Done = { readonly node: string };
 type Added = { readonly ID: string; readonly Hostname: string };
 
-/** Updates a node's current spec, and returns the previous spec. */
+/** The milliseconds for which a new node may take to be ready. */
+const joinTime = 5_000;
+
+/** Updates a node's current spec, unless that changes nothing. Returns the previous spec. */
 async function updateNode({ nodes }: EngineClient, id: string, change: (spec: NodeSpec) => Partial<NodeSpec>) {
   const { Version, Spec } = await nodes.inspect(id);
-  await nodes.update(id, Version.Index, { ...Spec, ...change(Spec) });
+  const wanted = { ...Spec, ...change(Spec) };
+  if (!isSameValue(wanted, Spec)) await nodes.update(id, Version.Index, wanted);
   return Spec;
 }
 
@@ -43,7 +51,9 @@ async function updateNode({ nodes }: EngineClient, id: string, change: (spec: No
 export function setAvailability(availability: NodeAvailability) {
   return async (app: App, input: CommandInput): Promise<Done | undefined> => {
     const client = app.session.clientForCommand();
-    const objects = await commandTargets(app, 'node', input);
+    const none = t('The availability of each node is already "{0}".', availability);
+    const choices = nodeChoices(app, ({ Spec }) => Spec.Availability !== availability, none);
+    const objects = await commandTargets(app, 'node', input, choices);
     if (!objects) return undefined;
     const confirmation = input.asking(availabilityQuestion(availability, objects));
     const write: Write<{ name: string }[]> = async (to) => {
@@ -57,11 +67,6 @@ export function setAvailability(availability: NodeAvailability) {
 
     const done = await sendWrite(app, client, confirmation, write, (changed, sent) => {
       if (input.form) return;
-      if (changed.length === 0)
-        return void notify(
-          'information',
-          t('The availability of {0} is already "{1}".', joinObjectNames(objects), availability),
-        );
 
       const names = joinObjectNames(changed);
       const text =
@@ -75,7 +80,8 @@ export function setAvailability(availability: NodeAvailability) {
               objects.map(({ id }) => id),
             )
           : [];
-      notifyChange(app, text, () => revertWrite(app, client, sent), ...spread);
+      const takeBack = takeBackButton(app, () => revertWrite(app, client, sent));
+      endCommand(app, { text, isTrue: showsSteps(sent), buttons: [...spread, takeBack] });
     });
     return done && { node: objects[0].id };
   };
@@ -123,7 +129,11 @@ export async function editNodeLabels(app: App, input: CommandInput): Promise<Don
     async finish(labels) {
       if (changedEntries('label', before, labels).length === 0) return undefined;
       return sendWrite(app, client, confirmation, change(before, labels), (_, sent) =>
-        notifyChange(app, t('The labels of {0} were changed.', object.name), () => revertWrite(app, client, sent)),
+        endCommand(app, {
+          text: t('The labels of {0} were changed.', object.name),
+          isTrue: showsSteps(sent),
+          buttons: [takeBackButton(app, () => revertWrite(app, client, sent))],
+        }),
       );
     },
   });
@@ -146,11 +156,19 @@ function availabilityText(availability: NodeAvailability, name: string): string 
   }
 }
 
+function roleChoices(app: App, role: NodeRole) {
+  if (role === 'manager') return nodeChoices(app, ({ Spec }) => Spec.Role !== role, t('All nodes are managers.'));
+
+  const managers = app.model.objects.nodes.values().filter(({ Spec }) => Spec.Role === 'manager');
+  const none = t('Promote another node first, because a swarm needs a manager.');
+  return nodeChoices(app, (node) => managers.length > 1 && managers.includes(node), none);
+}
+
 /** Runs `docker node promote` or `demote`, with the CLI's messages. */
 export function setRole(role: NodeRole) {
   return async (app: App, input: CommandInput): Promise<Done | undefined> => {
     const client = app.session.clientForCommand();
-    const object = await commandTarget(app, 'node', input);
+    const object = await commandTarget(app, 'node', input, roleChoices(app, role));
     if (!object) return undefined;
     const node = await client.nodes.inspect(object.id);
     if (node.Spec.Role === role) {
@@ -170,8 +188,8 @@ export function setRole(role: NodeRole) {
       role === 'manager'
         ? t('Node {0} promoted to a manager in the swarm.', object.name)
         : t('Manager {0} demoted in the swarm.', object.name);
-    const done = await sendWrite(app, client, input.asking(question), write, () => {
-      if (!input.form) notifyChange(app, text);
+    const done = await sendWrite(app, client, input.asking(question), write, (_, sent) => {
+      if (!input.form) endCommand(app, { text, isTrue: showsSteps(sent) });
     });
     return done ? { node: object.id } : undefined;
   };
@@ -181,7 +199,8 @@ export function setRole(role: NodeRole) {
 export async function addNode(app: App, input: CommandInput): Promise<Added | undefined> {
   const add = async (options: { name?: string; role?: NodeRole }) => {
     const added = await app.session.clientForCommand().lab.addNode(options);
-    await app.model.refresh();
+    app.model.touchAll();
+    if (input.form) await app.model.refresh();
     return added;
   };
   if (input.form) {
@@ -224,14 +243,28 @@ export async function addNode(app: App, input: CommandInput): Promise<Added | un
     command: ({ role }) => dockerCommand('swarm join', [['token', `${role.toUpperCase()}_TOKEN`]], manager),
     finish: ({ role, name }) => add({ role, ...(name && { name }) }),
   });
-  if (added) notifyChange(app, t('{0} joined the swarm.', added.Hostname));
+  if (!added) return undefined;
+
+  endCommand(app, {
+    text: t('{0} joined the swarm.', added.Hostname),
+    isTrue: async ({ nodes }) =>
+      (await nodes.list()).some(({ ID, Status }) => ID === added.ID && Status.State === 'ready'),
+    patience: joinTime,
+    otherwise: t('{0} is on, but hasn’t joined the swarm yet.', added.Hostname),
+  });
   return added;
 }
 
 /** Runs `docker node rm`. In a simulation, it also deletes the machine. */
 export async function removeNode(app: App, input: CommandInput): Promise<Done | undefined> {
   const client = app.session.clientForCommand();
-  const objects = await commandTargets(app, 'node', input);
+  const none = t('Demote the node first, then remove it.');
+  const objects = await commandTargets(
+    app,
+    'node',
+    input,
+    nodeChoices(app, ({ Spec }) => Spec.Role === 'worker', none),
+  );
   if (!objects) return undefined;
   const names = joinObjectNames(objects);
   const question =
@@ -253,7 +286,7 @@ export async function removeNode(app: App, input: CommandInput): Promise<Done | 
     prepare: async () => requestsProposal(await prepareChange(client, write)),
     async done(applied) {
       const done = await finish(applied.sent).finally(() => throwUnlessComplete(app, applied));
-      notifyChange(app, t('Removed: {0}.', names));
+      endCommand(app, { text: t('Removed: {0}.', names), isTrue: showsSteps(applied.sent) });
       return done;
     },
   });
@@ -278,7 +311,10 @@ export function power(to: 'off' | 'on') {
     }
 
     await lab.power(machine.Hostname, to);
-    if (!input.form) notifyChange(app, to === 'on' ? t('{0} is starting.', name) : poweredOffText(machine, machines));
+    const text = to === 'on' ? t('{0} is starting.', name) : poweredOffText(machine, machines);
+    const isTrue: Look = async (client) =>
+      (await client.lab.nodes()).some(({ Hostname, power }) => Hostname === machine.Hostname && power === to);
+    if (!input.form) endCommand(app, { text, isTrue });
     return done;
   };
 }

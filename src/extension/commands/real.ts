@@ -80,6 +80,7 @@ async function askAndConnect(app: App): Promise<{ label: string } | undefined> {
         kind: 'pick',
         title: '',
         prompt: t('Choose a Docker context or an address'),
+        typed: t('Connect to this address'),
         items: () => [
           ...known.map(({ endpoint: { host }, ...item }, index) => {
             const problem = checkHost(host);
@@ -94,11 +95,13 @@ async function askAndConnect(app: App): Promise<{ label: string } | undefined> {
           },
         ],
         value: () => [],
-        check([index]) {
+        check([index, typed]) {
+          if (typed !== undefined) return checkHost(typed);
+
           const target = known[Number(index)];
           return target && checkHost(target.endpoint.host);
         },
-        write: ([index], answers) => ({ ...answers, place: known[Number(index)] }),
+        write: ([index, typed], answers) => ({ ...answers, place: typed ? targetAt(typed) : known[Number(index)] }),
       },
       {
         kind: 'input',

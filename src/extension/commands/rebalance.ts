@@ -1,5 +1,6 @@
 // Docker moves no running task to a node that comes back. Only a restart of its service spreads the tasks again.
 import * as vscode from 'vscode';
+import { isUpdating } from '../../observation/observation';
 import { shortList } from '../../observation/swarm-problem';
 import { t } from '../../views/model/l10n';
 import { hostname } from '../../views/model/rows/node-rows';
@@ -22,7 +23,10 @@ export async function rebalanceTasks(app: App, input: CommandInput): Promise<str
   const uneven = listUnevenServices(app.model.objects);
   const [first, ...others] = uneven.map(({ ID, Spec }) => ({ type: 'service' as const, id: ID, name: Spec.Name }));
   if (!first) {
-    if (!input.form) void notify('information', t('The tasks of each service are already spread evenly.'));
+    const text = app.model.objects.services.values().some(isUpdating)
+      ? t('An update is still moving tasks. Try again when it has ended.')
+      : t('A restart would spread the tasks no better. Constraints and volumes may keep them on their nodes.');
+    if (!input.form) void notify('information', text);
     return [];
   }
 

@@ -7,7 +7,6 @@ import type { Remedy } from '../../views/model/remedies';
 import { editorCommand, remediesOf } from '../../views/model/remedies';
 import { findMissingVariable } from '../../views/model/required-variables';
 import { hostname } from '../../views/model/rows/node-rows';
-import { whyUnknown } from '../../views/model/status';
 import type { App } from '../app';
 import { changesSwarm } from '../manifest/commands';
 import type { Command } from './command';
@@ -18,7 +17,10 @@ export const remedyCommand = 'swarmscope.applyRemedy';
 export interface RemedyButton {
   readonly label: string;
   readonly argument:
-    | ({ readonly remedy: string; readonly service?: string | undefined } & Pick<Remedy, 'entries' | 'node' | 'stack'>)
+    | ({ readonly remedy: string; readonly service?: string | undefined; readonly name?: string | undefined } & Pick<
+        Remedy,
+        'entries' | 'node' | 'stack' | 'target'
+      >)
     | { readonly copy: string };
 }
 
@@ -32,7 +34,10 @@ export function remedyButtons(app: App, finding: SwarmProblem, service: Service 
   return [
     ...remediesOf(finding, service, findMissingVariable(app.model, finding))
       .filter(({ command }) => !(isFixed && changesSwarm(command)))
-      .map(({ command, label, ...more }) => ({ label, argument: { remedy: command, service: service?.ID, ...more } })),
+      .map(({ command, label, ...more }) => ({
+        label,
+        argument: { remedy: command, service: service?.ID, name: service?.Spec.Name, ...more },
+      })),
     ...(line ? [{ label: t('Copy Command'), argument: { copy: oneLine(line) } }] : []),
   ];
 }
@@ -59,15 +64,14 @@ export const applyRemedy: Command = {
     }
 
     const id = input.text('service');
-    const name = id && app.model.objects.services.get(id)?.Spec.Name;
-    if (id && !name) throw new Error(whyUnknown(app.model) ?? t('The service doesn’t exist any more.'));
+    const name = input.text('name') ?? '';
     const isRefused = () => changesSwarm(remedy) && app.readOnly;
     if (isRefused() && app.real !== undefined) await vscode.commands.executeCommand('swarmscope.allowChanges');
     if (isRefused()) return;
     const node = app.model.objects.nodes.get(input.text('node') ?? '');
     const row = node ? { type: 'node', id: node.ID, name: hostname(node) } : id && { type: 'service', id, name };
     const entries = input.form?.entries;
-    const argument = row || entries ? { webview: 'remedy', row, entries } : undefined;
+    const argument = row || entries ? { webview: 'remedy', row, entries, target: input.text('target') } : undefined;
     await vscode.commands.executeCommand(`swarmscope.${remedy}`, argument);
   },
 };

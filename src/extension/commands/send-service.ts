@@ -119,6 +119,8 @@ async function serviceWrite(
   const write: Write<ServiceResponse> = async (to) => {
     for (const name of networks) await to.networks.create(networkRequest({ name }));
     if (!now) return to.services.create(pinned.spec, loginOf(image));
+    // Even an update that changes nothing would replace the spec that a rollback needs.
+    if (!options.isProgram && isSameValue(pinned.spec, now.Spec)) return { ID: now.ID };
     return { ...(await to.services.update(now.ID, now.Version.Index, pinned.spec, {}, loginOf(image))), ID: now.ID };
   };
   return { ...pinned, write, known: now && [now] };

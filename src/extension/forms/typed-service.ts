@@ -1,4 +1,5 @@
 import type { Service, ServiceSpec } from '../../api';
+import { closestSpelling } from '../../formats/spelling';
 import { splitWords } from '../../formats/words';
 import type { FormPlace } from '../../terminal/docker/service/typed';
 import type { NewService } from '../../views/model/forms/new-service';
@@ -61,11 +62,21 @@ export async function typedServices(
 async function readFlags(words: string[], isCommand: boolean, place: FormPlace) {
   if (!words.some((word) => word.startsWith('-')))
     return { spec: emptyService(), operands: words, resolvesImage: true, missingNetworks: [] };
-  const { readServiceCreate } = await import('../../terminal/swarm-shell');
+  const { listServiceFlags, readServiceCreate } = await import('../../terminal/swarm-shell');
   return readServiceCreate(words, isCommand ? 0 : 2, place).catch((error: Error) => {
     if (isCommand || !/^unknown (shorthand )?flag/.test(error.message)) throw error;
-    throw new Error(t('{0}. Put -- before the arguments of the container.', error.message));
+    throw new Error(`${error.message}. ${adviceForFlag(error.message, listServiceFlags())}`);
   });
+}
+
+const volumeFlag = /(?: in -v| --volume)$/;
+const longFlag = /--([\w-]+)$/;
+
+function adviceForFlag(refusal: string, known: readonly string[]): string {
+  if (volumeFlag.test(refusal)) return t('For a volume, use {0}.', '--mount source=data,target=/data');
+
+  const meant = closestSpelling(longFlag.exec(refusal)?.[1] ?? '', known, 1);
+  return meant ? t('You probably mean {0}.', `--${meant}`) : t('Put -- before the arguments of the container.');
 }
 
 /**

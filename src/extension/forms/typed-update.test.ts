@@ -8,7 +8,7 @@ import { emptyService } from '../../views/model/forms/spec';
 import { restartQuestion } from './restart-question';
 import { predictEngineError } from './service-choices';
 import { typedServices } from './typed-service';
-import { checkTypedUpdate, readTypedUpdate, typedUpdateCommand } from './typed-update';
+import { checkTypedUpdate, completeTag, readTypedUpdate, typedUpdateCommand } from './typed-update';
 
 const simulation = await openSimulation({ host: nodeTimers, paused: true });
 const client = new EngineClient(simulation.transportFor('swarm-1'));
@@ -99,4 +99,26 @@ it.each([
 
   const spec = answers.reduce((made, answer) => question.write([answer], made), web);
   expect(spec).toEqual({ ...web, TaskTemplate: { ...web.TaskTemplate, ForceUpdate: added } });
+});
+
+it.each([
+  ['1.28', 'nginx:1.27', 'nginx:1.28'],
+  [
+    'v2-alpine --update-delay 5s',
+    'registry.test:5000/app:v1@sha256:abc',
+    'registry.test:5000/app:v2-alpine --update-delay 5s',
+  ],
+  [':stable', 'registry.test:5000/app', 'registry.test:5000/app:stable'],
+  ['latest', 'nginx:1.27', 'nginx:latest'],
+  ...['redis', '3proxy', '2048:latest', '10.0.0.5:5000/app', 'latest/app'].map((text) => [text, 'nginx', undefined]),
+])('a tag alone gets the service’s image, and an image stays as it is: %s', (text = '', image = '', completed) => {
+  expect(completeTag(text, image)?.text).toBe(completed);
+});
+
+it.each([
+  ['web nginx --replica 3', 'You probably mean --replicas.'],
+  ['web nginx -v data:/data', 'For a volume, use --mount'],
+  ['cache redis --appendonly yes', 'Put -- before the arguments'],
+])('an unknown flag gets advice that fits it: %s', async (text, advice) => {
+  await expect(typedServices(text, place, services)).rejects.toThrow(advice);
 });

@@ -14,6 +14,18 @@ import { withoutShell } from './typed-service';
 const commandStart = /^\s*(?:[$#>]\s+)?(?:sudo\s+)?(?:docker\s+)?service\s+update(?:\s|$)/;
 const imageFlag = /^--image(?:=|$)/;
 
+/** A first word such as `1.28`, `v2-alpine`, `latest` or `:stable`. As an image, it would mean `1.28:latest`. */
+const bareTag = /^(?::(?=\w)|(?=(?:v?\d+(?:\.\d+)*(?:-[\w.-]+)?|latest)(?:\s|$)))/;
+const tagAndDigest = /(?::[\w.-]+)?(?:@.*)?$/;
+
+/** If the text starts with a tag alone, returns it with the service's present image in front. */
+export function completeTag(text: string, image: string): { text: string; why: string } | undefined {
+  if (!bareTag.test(text)) return undefined;
+
+  const repository = image.replace(tagAndDigest, '');
+  return { text: `${repository}:${text.replace(bareTag, '')}`, why: t('This is a tag without an image.') };
+}
+
 /** Returns the arguments of the `docker` command. Throws if the text has no valid image. */
 function readArguments(text: string, service: string): string[] {
   const words = splitWords(withoutShell(text.replace(commandStart, '')));

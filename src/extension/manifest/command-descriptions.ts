@@ -22,7 +22,7 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
     addMissingVariable: 'Adds the variable without which a service’s image doesn’t start, such as a password.',
     showRollout: 'Previews a rolling update task by task, or shows one that is running or has finished.',
     restartService: 'Replaces all tasks of a service, as `docker service update --force` does.',
-    rebalanceTasks: 'Restarts the services whose tasks are spread unevenly, as after a node has come back.',
+    rebalanceTasks: 'Restarts as many services as it takes to spread the tasks evenly, as after a node has come back.',
     rollbackService: 'Returns a service to the settings that it had before its last update.',
     removeService: 'Removes a service and its tasks.',
     showService:
@@ -72,6 +72,7 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
   },
   'Secrets, configs and volumes': {
     createSecret: 'Creates a secret.',
+    addSecretToService: 'Gives a secret to a service, which finds it in `/run/secrets`.',
     rotateSecret: 'Creates a new version of a secret, and updates the services that use it.',
     removeSecret: 'Removes a secret that no service uses.',
     createConfig: 'Creates a config.',

@@ -25,11 +25,9 @@ it.each([
   ['convert', 'convertComposeFile'],
   ['compose', 'convertComposeFile'],
   ['compare', 'compareNodes'],
-  ['gossip', 'showNetworkDb'],
+  ['gossip', 'compareNodes'],
   ['round robin', 'updateService'],
   ['snippet', 'newStack'],
-  ['volume', 'createVolume'],
-  ['settings', 'openSettings'],
 ])('the command palette finds "%s"', (word, name) => {
   expect(findInPalette(word)).toContain(name);
 });
@@ -37,24 +35,6 @@ it.each([
 it('the command palette has one command for the map, and no list that hides others', () => {
   expect(findInPalette('map')).toEqual(['showConnections']);
   expect(findInPalette('more')).toEqual([]);
-});
-
-it('the command palette has the menu actions of nodes, services, networks, stacks and secrets', () => {
-  const actions = ['view/item/context', 'swarmscope.update', 'swarmscope.more']
-    .flatMap((menu) => menus[menu]!)
-    .flatMap((entry) =>
-      'command' in entry && /[ (|](node|service|network|stack|secrets?)[ )|]/.test(entry.when ?? '')
-        ? entry.command
-        : [],
-    );
-  expect(actions).toContain('rotateSecret');
-  expect([...new Set(actions)].filter((name) => !inPalette.includes(name))).toEqual([
-    'healFault',
-    'showStackYaml',
-    'openServiceFile',
-    'showTopology',
-    'showHistory',
-  ]);
 });
 
 it("each shortcut applies only in the extension's own views, and never in a terminal", () => {

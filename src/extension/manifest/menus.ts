@@ -109,6 +109,7 @@ const data: readonly (Entry & ObjectEntry)[] = [
         { command: 'createSecret', row: / secrets /, group },
         { command: 'createConfig', row: / configs /, group },
         { command: 'createVolume', row: / volumes /, group },
+        { command: 'addSecretToService', row: / secret /, group },
         { command: 'rotateSecret', row: / secret /, group },
         { command: 'rotateConfig', row: / config /, group },
         { command: 'showConfig', row: / config /, group },
@@ -165,6 +166,7 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'refresh', when: trees, group: '8_refresh@1' },
     { command: 'learn', when: trees, group: 'z_help@0' },
     { command: 'openManual', when: trees, group: 'z_help@1' },
+    { command: 'openSettings', when: trees, group: 'z_help@2' },
     { command: 'terminalActions', when: `${nodes} && ${whenSimulated} && ${whenDesktop}`, group: '5_terminal@1' },
     { command: 'connectReal', when: `${nodes} && ${whenDesktop}`, group: '7_real@1' },
     { command: 'openTwin', when: `${nodes} && swarmscope.real`, group: '7_real@2' },
@@ -231,6 +233,7 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
   'swarmscope.stackFile': [
     { command: 'chooseVariables', group: '1_file@1' },
     { command: 'readImages', group: '1_file@2' },
+    { command: 'choosePlanCluster', group: '1_file@2' },
     { command: 'nameStack', group: '1_file@3' },
     { command: 'ignoreStackFile', group: '1_file@4' },
   ],

@@ -23,7 +23,11 @@ export async function applySteps(
 
   const updated = await sendWrite(app, client, { ...dialog, question }, write, (ids, sent) => {
     const done = [...new Set(steps.map(describeResult))].join(' ');
-    showProgress(app, ids, t('Updating {0}', names.join(', ')), { done, revert: () => revertWrite(app, client, sent) });
+    showProgress(app, ids, t('Updating {0}', names.join(', ')), {
+      done,
+      sent,
+      revert: () => revertWrite(app, client, sent),
+    });
   });
   return updated !== undefined;
 }

@@ -3,20 +3,23 @@ import type { LabServicePast, Service, ServiceSpec } from '../../api';
 import { formatMessage } from '../../formats/message';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { parseTimestamp } from '../../simulation/runtime';
+import type { SentStep } from '../../trials/run/prepared/apply';
 import { rewordEngineError } from '../../views/model/forms/plain-words';
 import { withForceUpdate } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
-import { rollbackLabel } from '../../views/model/rollback';
+import { fingerprintOf, offersRollback, rollbackLabel } from '../../views/model/rollback';
 import { shortImage } from '../../views/model/rows/node-rows';
+import type { RowObject } from '../../views/model/rows/rows';
 import { networkName } from '../../views/model/rows/service-rows';
 import { clockTime, whyUnknown } from '../../views/model/status';
 import type { App } from '../app';
+import type { SendOptions } from '../commands/send-service';
 import { sendService } from '../commands/send-service';
 import { updateCommand } from '../forms/service-command';
 import { trials } from '../thread/trials';
 import { showConvergence } from '../ui/convergence';
+import { endCommand, showsSteps } from '../ui/ending';
 import { showError } from '../ui/errors';
-import { notify } from '../ui/notify';
 import { setTabIcon } from '../ui/older-editors';
 import { showPage } from '../ui/webview-page';
 import { copyCommand } from '../wizard/quick-input';
@@ -57,6 +60,8 @@ export class RolloutPanel implements vscode.Disposable {
   /** The generation of the model's objects that the page shows. */
   #generation = 0;
   /** The start of the last update that the page was told of. */
+  /** The service and the spec that the last button for a rollback has named. */
+  #offered: { readonly row: RowObject; readonly target: string } | undefined;
   #lastStart: string | undefined;
 
   /** `kept` is the page's saved state from before the window was reloaded. */
@@ -173,11 +178,16 @@ export class RolloutPanel implements vscode.Disposable {
 
   /** A rollback undoes the service's last change, which may be a later one than the update, such as scaling. */
   #rollbackOffer(service: Service): RollbackOffer | undefined {
-    if (!service.PreviousSpec) return undefined;
+    if (!service.PreviousSpec || !offersRollback(service)) return undefined;
 
     const { shown } = updateCommand(service.Spec, service.PreviousSpec, (id) => networkName(this.#app.model, id));
     const hasFlags = shown.includes(' --');
-    return { label: rollbackLabel(service), effect: hasFlags ? t('A rollback has the effect of: {0}', shown) : '' };
+    const effect = hasFlags ? t('A rollback has the effect of: {0}', shown) : '';
+    this.#offered = {
+      row: { type: 'service', id: service.ID, name: service.Spec.Name },
+      target: fingerprintOf(service.PreviousSpec),
+    };
+    return { label: rollbackLabel(service), effect };
   }
 
   /**
@@ -251,12 +261,11 @@ export class RolloutPanel implements vscode.Disposable {
       case 'copy':
         if (this.#currentService) await copyCommand(commandOf(message.knobs, this.#currentService));
         break;
-      case 'rollback': {
+      case 'rollback':
         // Call the command as a menu does, so that it asks for confirmation on a real swarm.
-        const row = { type: 'service', id: this.#service, name: this.#currentService?.Spec.Name ?? '' };
-        await vscode.commands.executeCommand('swarmscope.rollbackService', { webview: 'rollout', row });
+        if (this.#offered)
+          await vscode.commands.executeCommand('swarmscope.rollbackService', { webview: 'rollout', ...this.#offered });
         break;
-      }
     }
   }
 
@@ -320,14 +329,15 @@ export class RolloutPanel implements vscode.Disposable {
     const spec = update
       ? planned(knobs, service.Spec)
       : applyKnobs({ ...knobs, image: readKnobs(service.Spec).image }, service.Spec);
-    const after = () => this.#showApplied(service, update);
+    const after: SendOptions['after'] = (_, sent) => this.#showApplied(service, update, sent);
     await sendService(this.#app, client, spec, { isProgram: false, service, after });
   }
 
-  async #showApplied(service: Service, update: boolean): Promise<void> {
+  async #showApplied(service: Service, update: boolean, sent: readonly SentStep[]): Promise<void> {
     const { Name } = service.Spec;
     if (!update) {
-      void notify('information', t('The service {0} uses these settings for its future updates.', Name));
+      const text = t('The service {0} uses these settings for its future updates.', Name);
+      endCommand(this.#app, { text, isTrue: showsSteps(sent) });
       return;
     }
     showConvergence(this.#app, service.ID, t('Updating {0}', Name));

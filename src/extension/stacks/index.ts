@@ -4,7 +4,9 @@ import { t } from '../../views/model/l10n';
 import { selectedRows } from '../../views/model/rows/row-tree';
 import { stackNameOfRow } from '../../views/model/rows/stack-rows';
 import type { App } from '../app';
+import { checkManagerIsOn } from '../commands/command';
 import { isExample } from '../examples/files';
+import { changesSwarm } from '../manifest/commands';
 import type { StackDocuments } from '../stack-files/documents';
 import { currentSwarm } from '../stack-files/variables';
 import { notifyWithButtons } from '../ui/buttons';
@@ -33,6 +35,7 @@ export function registerStacks(app: App, documents: StackDocuments): void {
       const call = readCall(argument);
       try {
         if (opens) await app.start(true);
+        if (changesSwarm(id) && !call.isProgram && !(await checkManagerIsOn(app))) return undefined;
         return await run(
           call,
           selectedRows(argument, selection).flatMap((row) => stackNameOfRow(row) ?? []),
@@ -62,12 +65,9 @@ export function registerStacks(app: App, documents: StackDocuments): void {
       const before = documents.names.choiceFor(file);
       await documents.names.choose(file, isStack);
       if (isStack) return;
-      const text = t(
-        'Swarmscope no longer checks {0} in this workspace. Run "Treat as a Stack File" to undo that.',
-        baseName(file),
-      );
+      const text = t('Swarmscope no longer checks {0} in this workspace.', baseName(file));
       const run = () => documents.names.choose(file, before);
-      notifyWithButtons(app.log, 'information', text, [{ label: t('Undo'), run }]);
+      notifyWithButtons(app.log, 'information', text, [{ label: t('Treat as a Stack File'), run }]);
     };
   /** The last value of the context key `swarmscope.stacks`, which enables the Stacks view while there are stacks. */
   let had = false;

@@ -61,7 +61,7 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
     // A running example's next steps take this row.
     if (isThere && isExample(uri) && this.app.model.simulated) return [];
 
-    const asWritten = t('Deploy this file as a stack to the current swarm');
+    const deploy = lens(t('Deploy'), 'deployStack', t('Deploy this file as a stack to the current swarm'));
     const run =
       this.app.real === undefined
         ? lens(
@@ -71,11 +71,11 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
               'Deploy this file to the simulated swarm, after creating any networks, secrets and other resources that it needs',
             ),
           )
-        : lens(t('Deploy'), 'deployStack', asWritten);
+        : deploy;
     return [
       lens(t('Map'), 'previewConnections', t('Show the connections of this file, without deploying it')),
       lens(t('Plan'), 'planStack', t('Test the deployment on a copy of the swarm, and see the result')),
-      isThere ? lens(t('Update {0}', stack), 'deployStack', asWritten) : run,
+      isThere ? deploy : run,
       ...(usesVariables(read.stack)
         ? [
             lens(

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import type { EngineClient } from '../../client/engine-client';
 import { removeStack } from '../../stack';
+import type { SentStep } from '../../trials/run/prepared/apply';
 import { applyChange } from '../../trials/run/prepared/apply';
 import type { Step, Write } from '../../trials/run/prepared/prepare';
 import { prepareChange } from '../../trials/run/prepared/prepare';
@@ -11,7 +12,7 @@ import { pause, runChange } from '../commands/confirm-write';
 import { requestsProposal } from '../commands/forecast-change';
 import type { StackDocuments } from '../stack-files/documents';
 import { takeBackButton } from '../timeline/undo';
-import { notifyWithButtons } from '../ui/buttons';
+import { endCommand, showsSteps } from '../ui/ending';
 import type { StackCall } from './call';
 import { chooseStack } from './choose-stack';
 import { stepReporter } from './deployment';
@@ -60,7 +61,7 @@ export async function remove(
     done(applied) {
       app.model.touchAll();
       throwUnlessComplete(app, applied);
-      reportRemoval(app, documents, stack);
+      reportRemoval(app, documents, stack, applied.sent);
       return { stack };
     },
   });
@@ -97,9 +98,11 @@ async function removeAll(
 }
 
 /** A real swarm doesn't give its secrets back, so there only the file can restore the stack. */
-function reportRemoval(app: App, documents: StackDocuments, stack: string): void {
+function reportRemoval(app: App, documents: StackDocuments, stack: string, sent: readonly SentStep[]): void {
   const file = documents.names.fileOf(stack)?.toString();
   const run = () => vscode.commands.executeCommand('swarmscope.deployStack', { file, stack, asks: true });
   const back = takeBackButton(app) ?? (file !== undefined && { label: t('Deploy Again'), run });
-  notifyWithButtons(app.log, 'information', t('The stack {0} is removed.', stack), [back]);
+  // A node keeps a removed network until the last container has left it.
+  const isTrue = showsSteps(sent.filter(({ kind }) => kind !== 'networks'));
+  endCommand(app, { text: t('The stack {0} is removed.', stack), isTrue, buttons: [back] });
 }

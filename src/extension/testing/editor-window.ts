@@ -20,7 +20,7 @@ import { registerTrees } from '../trees';
 import { notify } from '../ui/notify';
 import { commands, EventEmitter, editor, Uri } from './fake-editor';
 import { simulations } from './in-thread';
-import { typed } from './typed-answers';
+import { forms } from './typed-answers';
 
 const { setImmediate: turn } = globalThis;
 /** In milliseconds of the fake timers. */
@@ -67,7 +67,7 @@ export async function finish<T>(work: PromiseLike<T>): Promise<T> {
   return work;
 }
 
-/** Waits until the editor has shown each notification. One waits while the user reads a warning. */
+/** Waits until the editor has shown each notification. */
 export async function waitForNotices(): Promise<void> {
   const last = 'The last notification';
   await finishRealWork();
@@ -76,6 +76,15 @@ export async function waitForNotices(): Promise<void> {
   await finishRealWork();
   while (!editor.notices.some(({ text }) => text === last)) await wait(tick);
   editor.notices = editor.notices.filter(({ text }) => text !== last);
+}
+
+interface Answers {
+  /** The labels that the user picks. */
+  readonly picks?: readonly string[];
+  /** The texts that the user types into the form. */
+  readonly text?: string | readonly string[];
+  /** What a row or a button passes to the command. */
+  readonly argument?: unknown;
 }
 
 export class EditorWindow {
@@ -117,7 +126,7 @@ export class EditorWindow {
     model.stop();
     await finish(session.close());
     for (const subscription of context.subscriptions) subscription.dispose();
-    // A notification that waits for its turn would hold up those of the next window.
+    // A notification that is on its way would appear in the next window.
     await waitForNotices();
     // Clearing the timers also turns the clock back.
     const now = Date.now();
@@ -135,6 +144,9 @@ export class EditorWindow {
   async remove(): Promise<void> {
     await this.close();
     editor.notebooks = [];
+    editor.dialogs = [];
+    editor.acceptsDialogs = true;
+    editor.onNotice = undefined;
     fs.rmSync(this.storage, { recursive: true, force: true });
   }
 
@@ -146,12 +158,13 @@ export class EditorWindow {
     return simulation.cluster;
   }
 
-  /** Runs a command from the palette. `picks` answers its pickers, and `text` its form. */
-  async run(command: string, { picks = [], text }: { picks?: string[]; text?: string } = {}): Promise<void> {
-    editor.picks = picks;
+  /** Runs a command, by default as the palette does. */
+  async run(command: string, { picks = [], text = [], argument }: Answers = {}): Promise<void> {
+    editor.picks = [...picks];
     editor.offered = [];
-    typed.splice(0, typed.length, ...(text === undefined ? [] : [text]));
-    await finish(commands.executeCommand(`swarmscope.${command}`));
+    forms.typed = [text].flat();
+    await finish(commands.executeCommand(`swarmscope.${command}`, argument));
+    forms.typed = [];
   }
 
   /** Runs a line in a terminal's shell, and returns its output. */
@@ -174,9 +187,12 @@ export class EditorWindow {
   }
 }
 
-/** Opens a window for one test. `day` must grow from test to test, because the notifications' queue outlives a window. */
-export async function openWindow(day: number): Promise<EditorWindow> {
+let lastDay = 0;
+
+/** Opens a window for one test. `day` must grow from test to test, because the last notification's time outlives a window. */
+export async function openWindow(day = lastDay + 1): Promise<EditorWindow> {
   const toFake = ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date'] as const;
+  lastDay = day;
   vi.useFakeTimers({ toFake: [...toFake], now: Date.UTC(2026, 0, day) });
   const window = new EditorWindow();
   onTestFinished(async () => {

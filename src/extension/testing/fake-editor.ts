@@ -12,6 +12,7 @@ export interface Notice {
 
 interface Item {
   readonly label: string;
+  readonly description?: string;
 }
 
 type Handler = (...values: unknown[]) => unknown;
@@ -21,6 +22,10 @@ export const editor = {
   handlers: new Map<string, Handler>(),
   /** The notifications in the bell, oldest first. */
   notices: [] as Notice[],
+  onNotice: undefined as ((notice: Notice) => void) | undefined,
+  /** The question and the details of each dialog so far. */
+  dialogs: [] as string[],
+  acceptsDialogs: true,
   /** The labels that the user picks next. A picker without such a label is cancelled. */
   picks: [] as string[],
   /** The entries of the last picker. */
@@ -130,9 +135,15 @@ const showMessage =
   (severity: string) =>
   (text: string, ...buttons: (string | object)[]) =>
     new Promise((press) => {
-      // The user accepts a dialog.
-      if (typeof buttons[0] === 'object') press(buttons[1]);
-      else editor.notices.push({ severity, text, buttons: buttons.map(String), press });
+      const [options, accept] = buttons;
+      if (typeof options === 'object') {
+        editor.dialogs.push(`${text} ${(options as vscode.MessageOptions).detail ?? ''}`.trim());
+        return press(editor.acceptsDialogs ? accept : undefined);
+      }
+
+      const notice = { severity, text, buttons: buttons.map(String), press };
+      editor.notices.push(notice);
+      editor.onNotice?.(notice);
     });
 
 function createWebviewPanel() {

@@ -52,11 +52,11 @@ const readFile = 'docker exec $(docker ps -q | head -1) cat /etc/hostname';
 const inContainers = [readFile, readFile, 'docker run --rm alpine echo hello'];
 const images = ['nginx:1.27', 'nginx:1.28'];
 
-function command(id: string, picks: string[] = [], text?: string): Action {
+export function command(id: string, picks: string[] = [], ...texts: string[]): Action {
   return {
-    title: [id, ...picks, text].join(' ').trim(),
+    title: [id, ...picks, ...texts].join(' ').trim(),
     removes: id === 'removeService' ? picks[0] : undefined,
-    run: (window) => window.run(id, { picks, ...(text !== undefined && { text }) }),
+    run: (window) => window.run(id, { picks, text: texts }),
   };
 }
 

@@ -28,14 +28,9 @@ export function canUndo({ real, model }: App): boolean {
  * only `revert`, which is a change of its own with a forecast.
  */
 export function takeBackButton(app: App, revert?: () => Promise<unknown>): Button | undefined {
-  if (app.real !== undefined) return revert && { label: t('Revert…'), run: revert };
+  if (app.real !== undefined) return revert && { label: t('Roll Back…'), run: revert };
 
   return canUndo(app) ? undoButton(app, { command: app.session.lastCommand }) : undefined;
-}
-
-/** Says what a user's change has done, with the button that takes it back. */
-export function notifyChange(app: App, text: string, revert?: () => Promise<unknown>, ...more: Button[]): void {
-  notifyWithButtons(app.log, 'information', text, [...more, takeBackButton(app, revert)]);
 }
 
 export const undoButton = (app: App, target: UndoTarget): Button => ({

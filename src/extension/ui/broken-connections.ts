@@ -30,7 +30,9 @@ export async function reportingConnections<T>(app: App, send: (changed: string[]
     if (unreported.delete(app) && changed.length > 0) {
       const takeBack = takeBackButton(app);
       brokenSince(app, before, changed)
-        .then((broken) => (broken ? warnOfConnections(app, broken, takeBack) : undefined))
+        .then((broken) =>
+          broken ? notifyWithButtons(app.log, 'warning', broken, connectionButtons(takeBack)) : undefined,
+        )
         .catch((error: unknown) => showError(app.log, error));
     }
   }
@@ -69,9 +71,9 @@ async function settledConnections({ connections }: App): Promise<ConnectionsStat
   return connections.state;
 }
 
-export function warnOfConnections(app: App, text: string, takeBack: Button | undefined): void {
+export function connectionButtons(takeBack: Button | undefined): (Button | false | undefined)[] {
   const run = () => vscode.commands.executeCommand('swarmscope.showTopology', { view: 'connections' });
-  notifyWithButtons(app.log, 'warning', text, [!isMapInView() && { label: t('Show Map'), run }, takeBack]);
+  return [!isMapInView() && { label: t('Show Map'), run }, takeBack];
 }
 
 /** The editor puts a prefix before a tab's type. */

@@ -1,15 +1,19 @@
 import * as vscode from 'vscode';
+import type { Service } from '../../api';
 import { EngineApiError, isRefusal } from '../../client/transport';
 import type { WaitOutcome } from '../../trials/deploy/deploy';
-import type { FollowOptions, FollowResult } from '../../views/model/follow';
+import type { SentStep } from '../../trials/run/prepared/apply';
+import { isSameValue } from '../../trials/run/prepared/edits';
+import type { Followed, FollowOptions, FollowResult } from '../../views/model/follow';
 import { followServices } from '../../views/model/follow';
 import { t } from '../../views/model/l10n';
-import { rollbackLabel } from '../../views/model/rollback';
+import { fingerprintOf, offersRollback, rollbackLabel } from '../../views/model/rollback';
 import type { App } from '../app';
 import { takeBackButton } from '../timeline/undo';
-import { brokenSince, takeConnectionsBefore, warnOfConnections } from './broken-connections';
+import { brokenSince, connectionButtons, takeConnectionsBefore } from './broken-connections';
 import type { Button } from './buttons';
-import { notifyWithButtons } from './buttons';
+import type { Look } from './ending';
+import { endCommand, showsSteps, watchHistory } from './ending';
 import { showError } from './errors';
 
 /**
@@ -35,6 +39,8 @@ export async function converge(app: App, ids: readonly string[], { isRollback }:
 export interface ProgressOptions extends Pick<FollowOptions, 'isThorough'> {
   /** The message for a complete change. Without one, its success causes no notification. */
   readonly done?: string | undefined;
+  /** The steps that `done` speaks of. It is shown only while the swarm has them. */
+  readonly sent?: readonly SentStep[];
   /** The first sentence after a failure. With it, the notification is an error, which stays until it is closed. */
   readonly failed?: string;
   /** Takes the change back on a real swarm. */
@@ -81,10 +87,9 @@ export function followChange(
 ): Promise<FollowedChange> {
   // A new change to the same services supersedes the earlier one.
   for (const other of activeChanges) if (other.ids.every((id) => ids.includes(id))) other.abort.abort();
-  const own = { ids, abort: new AbortController(), text: title };
+  const own = { ids, abort: watchHistory(app), text: title };
   const { signal } = own.abort;
   const show = () => showInView([...activeChanges].map(({ text }) => text).join('; '));
-  const stop = app.model.onDidChange(() => app.model.state !== 'running' && own.abort.abort());
   activeChanges.add(own);
   const before = takeConnectionsBefore(app);
   const takeBack = takeBackButton(app, options.revert);
@@ -124,16 +129,11 @@ export function followChange(
     return { ...ending, broken: `${broken} ${await harmAfterChange(app, ids, signal)}`.trim() };
   });
   return Promise.resolve(vscode.window.withProgress({ location: { viewId: 'swarmscope.services' } }, () => ended))
-    .finally(() => {
-      stop();
-      activeChanges.delete(own);
-      show();
-    })
     .then(
       (ending): FollowedChange => {
         if (signal.aborted) return abandoned;
 
-        const report = () => reportOutcome(app, ending, options, takeBack);
+        const report = () => reportOutcome(app, ids, ending, options, takeBack);
         if (ending.outcome === 'unknown') return { outcome: 'unchecked', report };
         return { outcome: isComplete(ending, options.isRollback) && !ending.broken ? 'well' : 'failed', report };
       },
@@ -142,41 +142,74 @@ export function followChange(
         if (signal.aborted || (isRefusal(error) && error.status === 404)) return abandoned;
         throw error;
       },
-    );
+    )
+    .finally(() => {
+      own.abort.abort();
+      activeChanges.delete(own);
+      show();
+    });
 }
 
 const isComplete = ({ outcome }: Pick<FollowResult, 'outcome'>, isRollback = false): boolean =>
   outcome === 'ready' || (outcome === 'rolled back' && isRollback);
 
+/** Returns the look that finds these services with the same specs. */
+const showsSpecs =
+  (services: readonly Service[]): Look =>
+  async (client) => {
+    if (services.length === 0) return true;
+
+    const now = await client.services.list({ filters: { id: services.map(({ ID }) => ID) } });
+    const specs = new Map(now.map(({ ID, Spec }) => [ID, Spec]));
+    return services.every(({ ID, Spec }) => isSameValue(specs.get(ID), Spec));
+  };
+
 function reportOutcome(
   app: App,
-  { outcome, text = '', service, broken }: FollowResult & { readonly broken: string },
-  { done, failed, isRollback, ready }: ProgressOptions,
+  ids: readonly string[],
+  { outcome, text = '', service, seen, broken }: Followed & { readonly broken: string },
+  { done, sent = [], failed, isRollback, ready }: ProgressOptions,
   takeBack: Button | undefined,
 ): void {
   if (isComplete({ outcome }, isRollback)) {
-    if (broken) warnOfConnections(app, broken, takeBack);
-    else if (done && !ready) notifyWithButtons(app.log, 'information', done, [takeBack]);
+    const isUnchanged = showsSpecs(seen);
+    const isDone: Look = async (client) =>
+      seen.length === new Set(ids).size && (await isUnchanged(client)) && showsSteps(sent)(client);
+
+    if (broken)
+      endCommand(app, { severity: 'warning', text: broken, isTrue: isUnchanged, buttons: connectionButtons(takeBack) });
+    else if (done && !ready) endCommand(app, { text: done, isTrue: isDone, buttons: [takeBack] });
     return;
   }
   if (!service) return;
 
-  const row = { type: 'service', id: service.ID, name: service.Spec.Name };
-  const button = (label: string, command: string) => ({
-    label,
-    run: () => vscode.commands.executeCommand(`swarmscope.${command}`, { webview: 'progress', row }),
-  });
-  const hasLogs = app.model.objects
-    .tasksOfService(service.ID)
-    .some(({ Status }) => Status.ContainerStatus?.ContainerID);
   // Docker's own rollback is the way back from a single update, also on a real swarm.
-  const rollsBack = done === undefined && service.PreviousSpec !== undefined && outcome === 'failed';
-  const meant = app.model.health.of(service.ID)?.suggestedImage;
+  const rollsBack = done === undefined && outcome === 'failed' && offersRollback(service);
   const isError = failed !== undefined && outcome !== 'unknown';
+  endCommand(app, {
+    severity: isError ? 'error' : 'warning',
+    text: isError ? `${failed} ${text}` : text,
+    isTrue: showsSpecs([service]),
+    buttons: [...repairButtons(app, service), rollsBack ? rollbackButton(service) : takeBack],
+  });
+}
 
-  notifyWithButtons(app.log, isError ? 'error' : 'warning', isError ? `${failed} ${text}` : text, [
-    hasLogs && button(t('Show Logs'), 'showLogs'),
-    meant ? button(t('Use {0}…', meant), 'updateImage') : button(t('Update Service…'), 'updateService'),
-    rollsBack ? button(rollbackLabel(service), 'rollbackService') : takeBack,
-  ]);
+function serviceButton({ ID, Spec }: Service, label: string, command: string, target?: string): Button {
+  const argument = { webview: 'progress', row: { type: 'service', id: ID, name: Spec.Name }, target };
+  return { label, run: () => vscode.commands.executeCommand(`swarmscope.${command}`, argument) };
+}
+
+const rollbackButton = (service: Service): Button =>
+  serviceButton(service, rollbackLabel(service), 'rollbackService', fingerprintOf(service.PreviousSpec));
+
+function repairButtons({ model }: App, service: Service): (Button | false)[] {
+  const hasLogs = model.objects.tasksOfService(service.ID).some(({ Status }) => Status.ContainerStatus?.ContainerID);
+  const meant = model.health.of(service.ID)?.suggestedImage;
+
+  return [
+    hasLogs && serviceButton(service, t('Show Logs'), 'showLogs'),
+    meant
+      ? serviceButton(service, t('Use {0}…', meant), 'updateImage', meant)
+      : serviceButton(service, t('Update Service…'), 'updateService'),
+  ];
 }

@@ -16,18 +16,22 @@ vi.mock('vscode', () => {
   };
 });
 
-it('shows one notification at a time, leaves time to read a warning, and never delays work', async () => {
+it('a notification appears at once and replaces the last one, unless that is a warning which the user still reads', async () => {
   vi.useFakeTimers();
   const after = (time: number) => vi.advanceTimersByTimeAsync(time).then(() => screen.toasts);
   void notify('information', 'scaled');
   void notify('warning', 'sick');
   expect(await notifyProgress({ title: 'quick' }, async () => 1)).toBe(1);
+  expect(await after(3_000)).toEqual(['sick']);
+  void notify('information', 'drained');
+  expect(await after(0)).toEqual(['sick', 'drained']);
+
+  await after(1_000);
   const slow = notifyProgress(
     { title: 'slow', cancellable: true },
     (_, signal) => new Promise((done) => signal.addEventListener('abort', () => done('cancelled'))),
   );
-  expect(await after(3_000)).toEqual(['sick']);
-  expect(await after(1_000)).toEqual(['slow']);
+  expect(await after(0)).toEqual(['slow']);
   screen.cancel();
   expect(await slow).toBe('cancelled');
   expect(await after(0)).toEqual([]);

@@ -13,22 +13,31 @@ const methods = {
   error: 'showErrorMessage',
 } as const;
 
-type Severity = keyof typeof methods;
+export type Severity = keyof typeof methods;
 type Progress = vscode.Progress<{ message?: string; increment?: number }>;
 
 let last: { readonly severity: Severity; readonly since: number } | undefined;
+/** The time until which the last warning or error stays visible. */
+let readBy = 0;
 let queue: Promise<unknown> = Promise.resolve();
+let nameObjects = (text: string): string => text;
+
+/** Sets the function that replaces the IDs in a text by names. Called once at activation. */
+export function setObjectNamer(namer: (text: string) => string): void {
+  nameObjects = namer;
+}
 
 /**
- * Shows one notification at a time, and returns the pressed button. The previous one stays usable in the notification
- * center.
+ * Shows a notification at once, because it might no longer be true later, and returns the pressed button. The previous
+ * one goes to the notification center, unless it is a warning that the user is still reading.
  */
 export function notify(severity: Severity, text: string, ...buttons: string[]): Promise<string | undefined> {
   return new Promise((resolve) => {
     const show = (): void => {
       const own = { severity, since: Date.now() };
       last = own;
-      void vscode.window[methods[severity]](plainText(engineWords(text)), ...buttons).then((chosen) => {
+      if (severity !== 'information') readBy = own.since + minReadingTime;
+      void vscode.window[methods[severity]](plainText(nameObjects(engineWords(text))), ...buttons).then((chosen) => {
         if (last === own) last = undefined;
         resolve(chosen);
       });
@@ -76,12 +85,10 @@ export function notifyProgress<T>(
 }
 
 async function hidePrevious(): Promise<void> {
-  if (!last) return;
-  const age = Date.now() - last.since;
-  if (age > hideTime && last.severity !== 'error') return;
-  if (age < minReadingTime && last.severity !== 'information')
-    await new Promise((done) => setTimeout(done, minReadingTime - age));
+  const now = Date.now();
+  if (!last || now < readBy || (now - last.since > hideTime && last.severity !== 'error')) return;
+
   // Hide all toasts, because an extension can't close a single notification.
-  if (last) await vscode.commands.executeCommand('notifications.hideToasts');
+  await vscode.commands.executeCommand('notifications.hideToasts');
   last = undefined;
 }

@@ -51,6 +51,8 @@ interface PickQuestion<S> extends Question<S> {
   readonly many?: boolean;
   /** True if Enter takes the highlighted or only item while none of many is ticked. */
   readonly takesHighlighted?: boolean;
+  /** The label of a row that submits the typed text. The values are then `[typedValue, text]`. */
+  readonly typed?: string;
   readonly items: (state: S) => readonly PickItem[] | Promise<readonly PickItem[]>;
   readonly value: (state: S) => readonly string[];
   readonly check?: (values: readonly string[], state: S) => string | undefined;
@@ -227,6 +229,7 @@ async function ask<S>(
       picked: question.value(state),
       many: question.many ?? false,
       takesHighlighted: question.takesHighlighted,
+      typed: question.typed,
       command: commandAfter((values: readonly string[]) => question.write(values, state)),
       check: (values) => question.check?.(values, state),
     });

@@ -38,3 +38,11 @@ it('aliasLine writes a function instead of an alias only if the command takes ar
   for (const text of [`docker ps | awk '{print $1}'`, 'awk "{print \\$1}"', 'f() { docker logs "$1"; }; f'])
     expect(aliasLine('d', text, 'bash')).toMatch(/^alias /);
 });
+
+it('an argument outside quotes makes a function too', () => {
+  const text = 'docker service scale $1=$2';
+  expect(aliasLine('d', text, 'bash')).toBe('function d { docker service scale $1=$2; }');
+  expect(aliasLine('d', text, 'fish')).toBe('function d; docker service scale "$argv[1]=$argv[2]"; end');
+  expect(aliasLine('d', 'docker logs $@ -f', 'powershell')).toBe('function d { docker logs @args -f }');
+  for (const plain of ['echo \\$1', 'echo $HOME $?']) expect(aliasLine('d', plain, 'bash')).toMatch(/^alias /);
+});

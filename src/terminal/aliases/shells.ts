@@ -15,13 +15,24 @@ function splitComments(text: string): { readonly command: string; readonly comme
   return { command: comments.length > 0 ? rest.trim() : text, comments };
 }
 
+/** Captures a word with an argument outside quotes, as in `$1=$2`. It also matches the quoted parts, to skip them. */
+const quotedOrArgument =
+  /\\.|'[^']*'|"(?:\\.|[^"\\])*"|((?:[\w./:=@%+,-]*\$(?:[1-9@*]|\{[1-9@][^}]*\}))+[\w./:=@%+,-]*)/g;
+
+const quoteArguments = (text: string): string =>
+  text.replace(quotedOrArgument, (part, word?: string) => (word ? `"${word.replace('$*', '$@')}"` : part));
+
 /**
- * Returns true if an alias's text must become a function: it uses an argument in double quotes, such as `"$1"`, and
- * doesn't define a function itself.
+ * Returns true if an alias's text must become a function: it uses an argument, such as `$1` or `"$@"`, and doesn't
+ * define a function itself.
  */
 function takesArguments(text: string): boolean {
   if (/\(\s*\)\s*[{(]|\bfunction\s/.test(text)) return false;
-  return text.match(quoted)?.some((part) => /^".*(?<!\\)\$\{?[1-9@]/.test(part)) ?? false;
+  return (
+    quoteArguments(text)
+      .match(quoted)
+      ?.some((part) => /^".*(?<!\\)\$\{?[1-9@]/.test(part)) ?? false
+  );
 }
 
 /** The fish and PowerShell equivalents of `"$@"`, `"${@:2}"` and `$1`. */
@@ -37,7 +48,7 @@ const argumentsIn = {
 function bodyFor(text: string, shell: Shell): string {
   if (shell === 'bash' || shell === 'zsh') return text;
   const { all, from, one } = argumentsIn[shell];
-  return text.replace(quoted, (part) => {
+  return quoteArguments(text).replace(quoted, (part) => {
     if (!part.startsWith('"')) return part;
     if (part === '"$@"') return all;
     const first = /^"\$\{@:(\d)\}"$/.exec(part)?.[1];

@@ -25,6 +25,8 @@ export class DataListing {
   /** The engine's errors from the last listing. */
   failures: Partial<Record<DataType, string>> = {};
   isRead = false;
+  /** Grows with each listing that differs from the one before. */
+  revision = 0;
   #objects: readonly DataObject[] = [];
   #timer: ReturnType<typeof setTimeout> | undefined;
   #begun = 0;
@@ -60,7 +62,13 @@ export class DataListing {
     this.isRead = true;
     this.#objects = objects;
     this.failures = failures;
+    this.revision++;
     this.changed();
+  }
+
+  /** Starts to follow the objects, if nothing does yet. */
+  follow(): void {
+    if (this.#begun === 0) void this.read();
   }
 
   /** Schedules a new listing, because objects may have changed. */

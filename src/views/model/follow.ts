@@ -44,14 +44,19 @@ export interface FollowResult {
   readonly service?: Service;
 }
 
+export interface Followed extends FollowResult {
+  /** The services as they were when the outcome was decided. */
+  readonly seen: readonly Service[];
+}
+
 /** Polls changed services until they are ready or fail. The number of requests doesn't grow with the services. */
 export async function followServices(
   client: EngineClient,
   model: ClusterModel,
   ids: readonly string[],
   { untilRunning, isThorough, sickTimeout, signal, report }: FollowOptions,
-): Promise<FollowResult> {
-  if (ids.length === 0) return { outcome: 'ready' };
+): Promise<Followed> {
+  if (ids.length === 0) return { outcome: 'ready', seen: [] };
   // Without `sickTimeout`, a crashing service gets the time that its dependencies need.
   const limits = isThorough ? { minUptime, awaitsOneShots: true } : { sickTimeout };
   const watch = new DeploymentWatch({ ...limits, followsRollback: true, judge: quickStateOf });
@@ -61,15 +66,15 @@ export async function followServices(
       client.services.list({ filters: { id: ids } }),
       model.simulated ? client.lab.clock() : undefined,
     ]);
-    if (services.length === 0) return { outcome: 'removed' };
+    if (services.length === 0) return { outcome: 'removed', seen: [] };
     const tasks = await client.tasks.list({ service: services.map(({ ID }) => ID) });
     const now = Date.parse(clock?.now ?? model.now());
     const verdict = watch.evaluate(services, tasks, observationOf(model.objects, now));
-    if (verdict.outcome === 'failed') return failure(verdict);
+    if (verdict.outcome === 'failed') return { ...failure(verdict), seen: services };
     const waiting = verdict.services.filter(
       ({ state }) => state.kind !== 'well' && !(untilRunning && state.isVerifying),
     );
-    if (waiting.length === 0) return success(verdict.services);
+    if (waiting.length === 0) return { ...success(verdict.services), seen: services };
 
     const sum = (key: 'running' | 'completed' | 'wanted') =>
       verdict.services.reduce((total, { state }) => total + state[key], 0);
@@ -89,6 +94,7 @@ export async function followServices(
           service.Spec.Name,
         ),
         service,
+        seen: services,
       };
     const hasNews = state.isVerifying || state.problems.some(({ level }) => level !== 'note');
     report?.(
@@ -99,7 +105,7 @@ export async function followServices(
       ),
     );
   }
-  return { outcome: 'left' };
+  return { outcome: 'left', seen: [] };
 }
 
 /** Counts the slots that are done with the present spec. Returns undefined unless an update replaces tasks. */

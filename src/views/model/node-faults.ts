@@ -30,6 +30,10 @@ export class NodeFaults {
     return this.#byName.size === 0;
   }
 
+  get isAnyOff(): boolean {
+    return [...this.#byName.values()].some(({ isOff }) => isOff);
+  }
+
   /** Keeps the last faults if the simulation doesn't answer. */
   async read(): Promise<void> {
     const turn = ++this.#turn;

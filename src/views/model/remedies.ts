@@ -3,7 +3,7 @@ import type { SwarmProblem } from '../../diagnosis';
 import { splitWords } from '../../formats/words';
 import { imageMissing } from '../../rules/images/image-missing';
 import { t } from './l10n';
-import { rollbackLabel } from './rollback';
+import { fingerprintOf, offersRollback, rollbackLabel } from './rollback';
 
 /** A button that fixes a diagnosed problem by running one of the editor's commands. */
 export interface Remedy {
@@ -15,6 +15,8 @@ export interface Remedy {
   readonly node?: string;
   /** The stack whose file the command acts on. */
   readonly stack?: string;
+  /** The fingerprint of the spec to which a rollback leads. */
+  readonly target?: string;
 }
 
 /** Returns a finding's command if a terminal can run it. The editor has buttons in place of `swarmscope`. */
@@ -43,7 +45,7 @@ export function remediesOf(
   // because the editor's forms change the service directly.
   const update = service && /^(?:docker service update|swarmscope plan) (.*)/.exec(command)?.[1];
   const isRollback =
-    service?.PreviousSpec !== undefined && (mayRollBack || command.startsWith('docker service rollback '));
+    service !== undefined && offersRollback(service) && (mayRollBack || command.startsWith('docker service rollback '));
   const isImage = update && (update.includes('--image ') || code === imageMissing.code);
   const isRestart = update?.startsWith('--force ');
   const offers: readonly (readonly [unknown, string, string])[] = [
@@ -57,9 +59,11 @@ export function remediesOf(
     [command.startsWith('docker node promote '), 'promoteNode', t('Promote Node…')],
     [service && (task || command.startsWith('docker service logs ')), 'showLogs', t('Show Logs')],
   ];
-  const direct = offers.flatMap(([fits, name, label]) =>
-    fits ? { command: name, label, ...(name === 'editNodeLabels' && labelsIn(command)) } : [],
-  );
+  const detailsOf = (name: string) => {
+    if (name === 'rollbackService') return { target: fingerprintOf(service?.PreviousSpec) };
+    return name === 'editNodeLabels' ? labelsIn(command) : {};
+  };
+  const direct = offers.flatMap(([fits, name, label]) => (fits ? { command: name, label, ...detailsOf(name) } : []));
   return [...stackRemedies(command), ...direct];
 }
 

@@ -57,15 +57,11 @@ export async function askFirstQuestion(workbench, step) {
     const wanted = {
       convert: 'Convert a Compose File',
       compare: 'Compare Nodes',
-      gossip: 'Show NetworkDB',
-      'round robin': 'Update Service',
+      gossip: 'Compare Nodes',
       snippet: 'New Stack File',
-      rebalance: 'Rebalance Tasks',
       lesson: 'Learn',
       partition: 'Break Something',
       pause: 'Swarm Time',
-      rollback: 'Roll Back',
-      'update service': 'Update Service',
       'new stack': 'New Stack File',
     };
     for (const [word, title] of Object.entries(wanted))

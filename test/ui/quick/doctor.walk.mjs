@@ -112,8 +112,8 @@ export default async function walk(workbench, step) {
 
     await step("the editor explains why a real swarm's task is pending", async () => {
       await connect(workbench, socket, 'Read only');
-      await workbench.row('Services', 'search');
-      await workbench.runCommand('Swarmscope: Why Here, Why Pending?', /search\.1/);
+      await workbench.expand('Services', /^search/);
+      await workbench.rowMenu('Services', /search\.1/, 'Why Here, Why Pending?');
       const why = await workbench.webview('#why-search1-is-pending');
       await why.getByText('64GiB wanted').first().waitFor();
       await workbench.shot('why');

@@ -61,7 +61,7 @@ export default async function walk(workbench, step) {
         await workbench.shot('hover');
         await workbench.hoverLink(/Roll Back to [\w./:-]+/.exec(text)[0]);
         await workbench.dialog(/Allow changes to swarm-1( \(\d\))?\?/, 'Allow Changes');
-        await workbench.dialog('shop_checkout', /^(Roll Back|Continue)$/);
+        await workbench.dialog('shop_checkout', 'Roll Back');
         await workbench.until(
           async () => /^rollback/.test((await inspect('shop_checkout')).UpdateStatus.State),
           'the rollback',

@@ -105,6 +105,8 @@ function describeOrigin({ file, cluster, time, isUnwatched, compared }: PageOpti
 
 export interface ForecastPageOptions extends Pick<PageOptions, 'lineUrl' | 'map'> {
   readonly question: string;
+  /** The label of the button, if the change has a name such as *Deploy*. */
+  readonly action?: string | undefined;
   readonly applyLink: string;
   readonly time: string;
   readonly nonce: string;
@@ -112,7 +114,7 @@ export interface ForecastPageOptions extends Pick<PageOptions, 'lineUrl' | 'map'
 
 /** Renders everything that a confirmation dialog had to shorten, with a button that applies the change. */
 export function forecastPage(facts: ForecastFacts, options: ForecastPageOptions): string {
-  const { question, applyLink, time, nonce } = options;
+  const { question, action, applyLink, time, nonce } = options;
   const { swarm, changes, forecast, notes = [], warning, deletesData } = facts;
   const plan = typeof forecast === 'string' ? undefined : forecast;
   const report = plan && forecastReport(plan, facts, true);
@@ -127,7 +129,7 @@ export function forecastPage(facts: ForecastFacts, options: ForecastPageOptions)
     ...[origin.join(' '), ...notes].map((text) => `<p class="quiet">${htmlText(text)}</p>`),
     `<p class="verdict ${verdict.color}">${htmlText(verdict.text)}</p>`,
     warning && !(deletesData && report) ? `<p>${htmlText(warning)}</p>` : '',
-    `<nav>${button(applyLink, t('Apply to {0}', swarm), verdict.isSafe ? 'primary' : '')}</nav>`,
+    `<nav>${button(applyLink, action ?? t('Apply to {0}', swarm), verdict.isSafe ? 'primary' : '')}</nav>`,
     ...(plan && report ? resultParts(plan, report, rows, options) : [changesSection(rows)]),
   ];
   return htmlPage(question, parts, nonce);

@@ -74,7 +74,7 @@ export function describeRequest(
   const complete = (response: EngineResponse): void => {
     record.effect = findEffect?.(response);
     // The engine may have chosen the name.
-    const { ID, Id = ID, Name = Id } = isRecord(response.json) ? response.json : {};
+    const { ID, Id = ID, Hostname = Id, Name = Hostname } = isRecord(response.json) ? response.json : {};
     if (typeof Name === 'string') record.object ??= find(cluster, engine, kind, Name);
   };
   return { record, complete };

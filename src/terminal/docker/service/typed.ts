@@ -71,3 +71,7 @@ export async function readServiceCreate(
   const resolvesImage = !parsed.values.is('no-resolve-image');
   return { spec, operands: [...first, ...parsed.operands], resolvesImage, missingNetworks: [...api.missingNetworks] };
 }
+
+/** Returns the long names of the flags of `docker service create`. */
+export const listServiceFlags = (): string[] =>
+  findCommand(findCommand(dockerCommand, 'service')!, 'create')!.flags.map(({ name }) => name);

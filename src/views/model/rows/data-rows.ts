@@ -1,10 +1,12 @@
 import type { Service } from '../../../api';
+import { shortList } from '../../../observation/swarm-problem';
 import { formatDateTime } from '../age';
 import type { ClusterModel } from '../cluster-model';
 import type { DataObject } from '../data-listing';
 import { dataTypes, isDataType } from '../data-listing';
 import { t } from '../l10n';
 import { escapeMarkdown, factsMarkdown } from '../markdown';
+import { mapRollbackUsers } from '../rollback';
 import type { DataType, Row, RowSource } from './rows';
 import { byName, colors, joinDescription } from './rows';
 import { serviceRow, serviceTooltip } from './service-rows';
@@ -52,6 +54,10 @@ export const usersText = (users: Users | undefined): string =>
           .join(', '),
       )
     : t('no service uses it');
+
+/** Describes an object that no service uses at present. `waiting` has the services whose rollback needs it. */
+export const unusedText = (waiting: readonly string[] | undefined): string =>
+  waiting ? t('kept for a rollback of {0}', shortList(waiting)) : usersText(undefined);
 
 const briefUsersText = (users: Users | undefined): string =>
   users && users.size > 1 ? t('used by {0} services', users.size) : usersText(users);
@@ -105,6 +111,7 @@ export class DataRows implements RowSource {
       return escapeMarkdown(t('volumes that services use, or that are stored on {0}', this.model.nodeName));
     if (!isDataType(kind)) return escapeMarkdown(description);
     const { id, created, driver } = this.model.data.named(kind).find(({ name }) => name === label) ?? {};
+    const users = this.#users(kind).get(label);
     const note =
       kind === 'volume' &&
       t(
@@ -118,7 +125,7 @@ export class DataRows implements RowSource {
         [t('Driver'), driver],
         [t('Since'), created && formatDateTime(created)],
       ],
-      joinDescription(usersText(this.#users(kind).get(label)), !object && t('not on {0}', this.model.nodeName), note),
+      joinDescription(users ? usersText(users) : description, !object && t('not on {0}', this.model.nodeName), note),
     );
   }
 
@@ -128,6 +135,7 @@ export class DataRows implements RowSource {
 
   #objects(type: DataType): Row[] {
     const users = this.#users(type);
+    const waiting = mapRollbackUsers(this.model.objects.services.values(), type);
     const listed = new Map(this.model.data.named(type).map((object) => [object.name, object]));
     // Include volumes that only services name: they exist on the nodes that ran those services' tasks.
     const names = new Set([...listed.keys(), ...(type === 'volume' ? users.keys() : [])]);
@@ -138,7 +146,7 @@ export class DataRows implements RowSource {
         kind: type,
         ...(object && { object }),
         label: name,
-        description: briefUsersText(users.get(name)),
+        description: object && !users.has(name) ? unusedText(waiting.get(object.id)) : briefUsersText(users.get(name)),
         icon: { name: icons[type], color: users.has(name) ? colors.good : colors.off },
         context: object ? ` ${type} ` : ' elsewhere ',
         folding: users.has(name) ? 'folded' : 'none',

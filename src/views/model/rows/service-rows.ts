@@ -11,6 +11,7 @@ import { formatPorts, portColumn } from '../forms/ports';
 import { t } from '../l10n';
 import { factsMarkdown } from '../markdown';
 import { findMissingVariable } from '../required-variables';
+import { canRollBack } from '../rollback';
 import { termHovers } from '../terms';
 import { connectionRows, connectionTooltip, firstQuestion, foldedConnectionRows } from './connection-rows';
 import { taskContainers } from './container-rows';
@@ -23,6 +24,8 @@ import { sortTasks, steadyTaskRow, taskTooltip } from './task-rows';
 
 /** The characters that fit in a row at the side bar's default width, besides the separator before the image. */
 const rowWidth = 30;
+/** A name above the first length is cut. A failing service keeps less of it, because its row also has the cause. */
+const nameLengths = { longest: 23, failing: 15 };
 
 /** A flat list of services, each with its connections and its tasks. Ended tasks are collapsed. */
 export class ServiceRows implements RowSource {
@@ -138,15 +141,22 @@ export function portsOf({ Endpoint, Spec }: Service): string {
 export const usesRoutingMesh = ({ Spec }: Service): boolean =>
   Spec.EndpointSpec?.Ports?.some(({ PublishMode }) => PublishMode !== 'host') ?? false;
 
+/** Cuts the middle out of a name that would push the count and the cause out of its row. The hover has all of it. */
+function shortenName(name: string, fails: boolean): string {
+  const kept = ((fails ? nameLengths.failing : nameLengths.longest) - 1) / 2;
+  return name.length > nameLengths.longest ? `${name.slice(0, kept)}…${name.slice(-kept)}` : name;
+}
+
 /** Returns a service's row. `note` takes the place of the ports and the image. */
-export function serviceRow(model: ClusterModel, service: Service, note?: string, label = service.Spec.Name): Row {
+export function serviceRow(model: ClusterModel, service: Service, note?: string, name = service.Spec.Name): Row {
+  const label = shortenName(name, needsAttention(model, service));
   const mode = modeOf(service);
   const broken = model.health.brokenConnectionsOf(service);
   const children = model.objects.countOfService(service.ID).all + model.health.connectionsOf(service).length;
   const words = [
     'service',
     mode.replace(' ', '-'),
-    service.PreviousSpec && 'previous',
+    canRollBack(service) && 'previous',
     service.UpdateStatus?.State === 'paused' && 'paused',
     findMissingVariable(model, model.health.of(service.ID)) && 'lacks-variable',
     broken.some(({ mayBeRepaired }) => mayBeRepaired) && 'repairable',

@@ -163,7 +163,9 @@ function versionText(model: ClusterModel, task: Task): string | undefined {
   const service = model.objects.services.get(task.ServiceID ?? '');
   const update = service?.UpdateStatus?.State;
   if (!service || !update || /completed$/.test(update)) return undefined;
-  return hasVersionOf(task, service) ? t('new version') : t('old version');
+
+  // During a rollback, the service's spec is the old one.
+  return hasVersionOf(task, service) !== update.startsWith('rollback') ? t('new version') : t('old version');
 }
 
 /**
