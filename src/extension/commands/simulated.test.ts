@@ -222,3 +222,17 @@ it('a row shortens a long name, and a rollback calls its tasks the old version',
   const restored = tasks.find(({ tooltip }) => tooltip.includes('1.27') || tooltip.includes('1\\.27'));
   expect(restored?.description).toContain('old version');
 });
+
+it('a new secret is news for those who follow the secrets, such as the checks of a stack file', async () => {
+  const window = await openWith();
+  const { model } = window.app;
+  model.data.follow();
+  await wait(1_000);
+  const known = model.data.revision;
+  const heard: number[] = [];
+  onTestFinished(model.onDidChange(() => heard.push(model.data.revision)));
+
+  await window.type('echo one | docker secret create key -');
+  await wait(1_000);
+  expect(heard.at(-1)).toBe(known + 1);
+});

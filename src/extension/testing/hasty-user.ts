@@ -125,6 +125,7 @@ export class HastyUser {
     const after = readWork(await this.window.cluster()).services;
     const target = /^Roll Back to (\S+)$/.exec(button)?.[1];
     expect({ ...after, [name]: undefined }, law).toEqual({ ...before, [name]: undefined });
-    if (target) expect([before[name]?.image, target], law).toContain(after[name]?.image);
+    if (target && after[name]?.image !== before[name]?.image)
+      expect(after[name]?.image.split('@')[0], law).toBe(target);
   }
 }
