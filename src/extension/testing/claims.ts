@@ -50,7 +50,10 @@ const claims: readonly (readonly [RegExp, Check])[] = [
   ],
   [/^(\S+) has the secret (\S+) at/, (cluster, _, secret = '') => isSecretUsed(cluster, secret)],
   [/^The service (\S+) no longer exists/, (cluster, name = '') => !findService(cluster, name)],
-  [/^There are no services/, (cluster) => listServices(cluster).length === 0],
+  [
+    /^(?:There are no services|This is a new swarm|The lesson starts again)/,
+    (cluster) => listServices(cluster).length === 0,
+  ],
   [
     /^(\S+): service update paused/,
     (cluster, name = '') => findService(cluster, name)?.UpdateStatus?.State === 'paused',
@@ -69,7 +72,7 @@ export function isTrue(cluster: Cluster, { text, buttons }: Notice): boolean {
   if (buttons.includes('Update Service…')) return findService(cluster, serviceIn(text)) !== undefined;
 
   // A report of a change needs its line in `claims`.
-  return !buttons.includes('Undo') || text === 'This is a new swarm.';
+  return !buttons.includes('Undo');
 }
 
 /** Returns the first of the learner's services that a text names. */
