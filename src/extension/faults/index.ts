@@ -8,7 +8,7 @@ import type { App } from '../app';
 import { setting } from '../cluster/settings';
 import type { Command, CommandInput } from '../commands/command';
 import { commandTarget, registerAll } from '../commands/command';
-import { notifyChange } from '../timeline/undo';
+import { endCommand } from '../ui/ending';
 import { oneTab } from '../ui/one-tab';
 import { chaosCommand } from './chaos';
 import { FaultList } from './fault-list';
@@ -126,7 +126,12 @@ export function registerFaults(app: App): { readonly faults: readonly LabFault[]
     const { label, detail } = list.text(fault);
     const message = detail ? `${label}: ${detail}` : label;
     const isReplaced = fault.kind === 'crash' && ofTask;
-    notifyChange(app, isReplaced ? t('{0}. The swarm replaces the task with a new one', label) : message);
+    // A crash is over at once, so the list never has it.
+    const isLasting = list.faults.some(({ id }) => id === fault.id);
+    endCommand(app, {
+      text: isReplaced ? t('{0}. The swarm replaces the task with a new one', label) : message,
+      isTrue: async ({ lab }) => !isLasting || (await lab.faults()).some(({ id }) => id === fault.id),
+    });
     return fault;
   };
   const commands: Command[] = Object.entries(prompts).map(([id, { kind, ask }]) => ({

@@ -17,6 +17,8 @@ export async function activeClusterView(app: App, stack: LoadedStack): Promise<C
   const list = async <T>(isUsed: boolean, ask: () => Promise<T[]>) =>
     isUsed ? ask().catch(() => undefined) : undefined;
   const { secrets, configs } = stack.config;
+  // The file is checked again when one of them appears.
+  if (Object.keys({ ...secrets, ...configs }).length > 0) app.model.data.follow();
   return {
     nodes: objects.nodes.values(),
     services: objects.services.values(),

@@ -41,6 +41,7 @@ export class StackDiagnostics implements vscode.Disposable {
   readonly #subscriptions: vscode.Disposable[];
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onDidChange = this.#changed.event;
+  #dataRevision = 0;
 
   constructor(app: App, documents: StackDocuments, otherStacks: OtherStacks) {
     this.#otherStacks = otherStacks;
@@ -61,7 +62,9 @@ export class StackDiagnostics implements vscode.Disposable {
       documents.variables.onDidChange(() => this.#scheduleAll(0)),
       new vscode.Disposable(
         app.model.onDidChange(({ nodes, services, networks }) => {
-          if (nodes.size + services.size + networks.size > 0) this.#scheduleAll(clusterChangeDelay);
+          const hasNewData = this.#dataRevision !== app.model.data.revision;
+          this.#dataRevision = app.model.data.revision;
+          if (hasNewData || nodes.size + services.size + networks.size > 0) this.#scheduleAll(clusterChangeDelay);
         }),
       ),
     ];

@@ -428,14 +428,14 @@ it.each([runHere, deploy])('Run and Deploy read a converted stack’s env file a
   expect([editor.form, Spec.TaskTemplate.ContainerSpec?.Env]).toEqual([undefined, [`WORD=${command.name} it`]]);
 });
 
-it('on a real swarm, Deploy saves the state, waits for a late crash, and its Revert restores the stack', async () => {
+it('on a real swarm, Deploy saves the state, waits for a late crash, and its Roll Back restores the stack', async () => {
   const { openHistory } = await import('./real-deployment');
   await app.client.lab.setClock({ paused: false });
   const history = await openHistory(app.client, 'slow');
   const statuses = async () => (await history.list()).map(({ status }) => status);
   const release = async (more: string) => {
     editor.files.set('/here/slow.yml', `services: {web: {image: "nginx:1.27"${more}}}`);
-    editor.answers = ['Deploy', 'Revert'];
+    editor.answers = ['Deploy', 'Roll Back'];
     await deploy(on('prod'), documents, { ...byHand, file: vscode.Uri.file('/here/slow.yml'), stack: 'slow' });
   };
 
@@ -444,7 +444,7 @@ it('on a real swarm, Deploy saves the state, waits for a late crash, and its Rev
   const { Spec } = await app.client.services.inspect('slow_web');
 
   editor.told.length = 0;
-  editor.press = 'Revert…';
+  editor.press = 'Roll Back…';
   editor.pressIn = 'slow_web';
   await release(', command: [sh, -c, "sleep 20; exit 3"]');
   await expect.poll(statuses).toEqual(['succeeded', 'restored']);
@@ -471,8 +471,8 @@ it('a program’s deployment to a real swarm is saved too, and what it leaves ha
   expect(editor.asked.at(-1)).toMatch(/The deployment of half from .* stopped half way/);
 
   expect(await networks()).toContain('half_default');
-  editor.answers = ['Revert'];
+  editor.answers = ['Roll Back'];
   await rollBack(on('prod'), { client: app.client, history, registryAuth: () => undefined }, (await history.latest())!);
-  await told('The deployment of half is reverted.');
+  await told('The deployment of half is rolled back.');
   expect(await networks()).not.toContain('half_default');
 });

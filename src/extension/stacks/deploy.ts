@@ -138,5 +138,7 @@ function defaultsFinder(app: App, client: EngineClient, stack: string) {
 /** Saves the file's unsaved edits, so that the deployment matches the editor. */
 async function save(file: vscode.Uri): Promise<void> {
   const open = vscode.workspace.textDocuments.find(({ uri }) => uri.toString() === file.toString());
-  if (open?.isDirty && !(await open.save())) throw new Error(t('Couldn’t save {0}.', baseName(file)));
+  // Saving a new file would close its tab.
+  if (open?.isDirty && !open.isUntitled && !(await open.save()))
+    throw new Error(t('Couldn’t save {0}.', baseName(file)));
 }

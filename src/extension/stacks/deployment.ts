@@ -4,7 +4,7 @@ import * as vscode from 'vscode';
 import type { Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import type { LoadedStack, StackHost } from '../../stack';
-import { shortName, stackLabel } from '../../stack';
+import { shortName } from '../../stack';
 import type { RegistryAnswers } from '../../stack/change/registry';
 import { imagesOf, resolveImages } from '../../stack/change/registry';
 import type { DeployedService } from '../../stack/deploy/deploy';
@@ -117,8 +117,7 @@ const shownPath = (file: vscode.Uri): string =>
 export function deploymentIntent(app: App, deployment: Deployment): Intent<DeployedService[], DeployResult> {
   const { client, stack, loaded, registryAuth } = deployment;
   const isReal = app.real !== undefined;
-  const isRunning = app.model.objects.services.values().some(({ Spec }) => Spec.Labels?.[stackLabel] === stack);
-  const title = isRunning ? t('Updating the stack {0}', stack) : t('Deploying the stack {0}', stack);
+  const title = t('Deploying the stack {0}', stack);
 
   return {
     question: t('Deploy the stack {0}?', stack),

@@ -40,7 +40,7 @@ export async function describeHalfWay(client: EngineClient, stack: string, runni
 export async function rollBack(app: App, real: RealStack, state: SavedState): Promise<void> {
   const { client, history, registryAuth } = real;
   const { stack } = history;
-  const question = t('Revert the deployment of {0}?', stack);
+  const question = t('Roll back the deployment of {0}?', stack);
   const created = state.created.map(({ name }) => name).join(', ');
   const removal = created && t('Removed unless in use: {0}', created);
 
@@ -50,13 +50,13 @@ export async function rollBack(app: App, real: RealStack, state: SavedState): Pr
 
   // A deployment that has stopped before its first service leaves only objects, which need no forecast.
   if (removal && state.written.length === 0) {
-    if (await confirm(question, t('Revert'), removal)) await send((await prepare()).change);
+    if (await confirm(question, t('Roll Back'), removal)) await send((await prepare()).change);
     return;
   }
 
   await runChange<string[], void>(app, client, {
     question,
-    button: t('Revert'),
+    button: t('Roll Back'),
     async prepare() {
       return { ...requestsProposal((await prepare()).change), notes: removal ? [removal] : [] };
     },
@@ -76,9 +76,9 @@ function rollbackDialogs(app: App, { client, history: { stack } }: RealStack): E
       return sent;
     },
     follow() {
-      const done = t('The deployment of {0} is reverted.', stack);
-      const failed = t('The deployment of {0} is reverted, but the stack isn’t well.', stack);
-      return followChange(app, ids, t('Reverting the deployment of {0}', stack), { done, failed, isThorough: true });
+      const done = t('The deployment of {0} is rolled back.', stack);
+      const failed = t('The deployment of {0} is rolled back, but the stack isn’t well.', stack);
+      return followChange(app, ids, t('Rolling back the deployment of {0}', stack), { done, failed, isThorough: true });
     },
   };
 }
