@@ -36,6 +36,10 @@ export class NodeFaults {
     return this.#isStoreOff;
   }
 
+  get isAnyOff(): boolean {
+    return [...this.#byName.values()].some(({ isOff }) => isOff);
+  }
+
   /** Keeps the last faults if the simulation doesn't answer. */
   async read(): Promise<void> {
     const turn = ++this.#turn;
