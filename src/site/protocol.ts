@@ -1,4 +1,5 @@
 import type { FromPage as FromDns, ToPage as ToDns } from '../views/dns/protocol';
+import type { LessonGroup } from '../views/model/lesson-groups';
 import type { FromPage as FromTimeline, ToPage as ToTimeline } from '../views/timeline/protocol';
 import type { FromPage as FromTopology, ToPage as ToTopology } from '../views/topology/protocol';
 
@@ -25,9 +26,11 @@ export interface Size {
   readonly rows: number;
 }
 
-/** A tab keeps the journal of the user's swarm and the running lesson over a reload. */
+/** A tab keeps the user's swarm, its old histories and the running lesson over a reload. */
 export interface KeptTab {
   readonly journal?: string | undefined;
+  /** The files of the old histories, by name. */
+  readonly histories?: Readonly<Record<string, string>> | undefined;
   readonly lesson?: KeptLesson | undefined;
 }
 
@@ -38,8 +41,15 @@ export interface KeptLesson {
   readonly journal: string;
 }
 
+/** A request for another swarm. `isConfirmed` says that the user gives up the running lesson for it. */
+export type Replacement = { readonly isConfirmed?: true } & (
+  | { readonly kind: 'open'; readonly file: Uint8Array }
+  | { readonly kind: 'follow'; readonly link: string }
+  | { readonly kind: 'start over' }
+);
+
 export type ToWorker =
-  /** `link` is the URL fragment, which may hold a swarm. */
+  /** `link` is the URL fragment, which may hold a swarm. It is empty if the tab has followed it before. */
   | { readonly kind: 'begin'; readonly language: string; readonly link: string; readonly kept: KeptTab }
   | { readonly kind: 'picture'; readonly picture: ViewName; readonly port: FramePort }
   /** A terminal was opened or resized. */
@@ -49,8 +59,9 @@ export type ToWorker =
   | { readonly kind: 'command'; readonly node: string; readonly text: string; readonly enter: boolean }
   | { readonly kind: 'share' }
   | { readonly kind: 'try'; readonly what: DemoAction }
-  | { readonly kind: 'open'; readonly file: Uint8Array }
-  | { readonly kind: 'follow'; readonly link: string }
+  | Replacement
+  /** Returns to the swarm that a link, a file or *Start Over* has replaced. */
+  | { readonly kind: 'go back' }
   /** Starts a lesson, or ends the current lesson if `id` is absent. */
   | { readonly kind: 'lesson'; readonly id?: string }
   | { readonly kind: 'forget histories' };
@@ -72,7 +83,7 @@ export type FromWorker =
   | {
       readonly kind: 'strings';
       readonly strings: Readonly<Record<string, string>>;
-      readonly lessons: readonly { readonly id: string; readonly title: string }[];
+      readonly lessons: readonly LessonGroup[];
     }
   | { readonly kind: 'nodes'; readonly names: readonly string[] }
   | { readonly kind: 'output'; readonly node: string; readonly text: string }
@@ -85,4 +96,6 @@ export type FromWorker =
   | { readonly kind: 'progress'; readonly done: number; readonly hint: boolean; readonly missing: string }
   | { readonly kind: 'confirm'; readonly question: string; readonly yes: ToWorker }
   | { readonly kind: 'keep'; readonly kept: KeptTab }
+  | { readonly kind: 'way back'; readonly exists: boolean }
+  /** An error. The empty message takes the last one away. */
   | { readonly kind: 'told'; readonly message: string };

@@ -1,3 +1,4 @@
+import type { LessonGroup } from '../../views/model/lesson-groups';
 import { element, make, say } from '../../views/webview/dom';
 import type { LessonPage } from '../protocol';
 
@@ -7,7 +8,7 @@ export interface LessonOptions {
   readonly end: () => void;
 }
 
-/** The lesson beside the terminal. Only its next step is expanded. */
+/** The lesson beside the terminal. Its next step is expanded, and the reader can open the completed ones. */
 export class LessonPane {
   readonly #options: LessonOptions;
   readonly #pane = element('lesson');
@@ -28,11 +29,14 @@ export class LessonPane {
     this.#next.addEventListener('click', () => options.start(this.#following ?? ''));
   }
 
-  list(lessons: readonly { readonly id: string; readonly title: string }[]): void {
-    this.#choice.replaceChildren(
-      new Option(say('noLesson'), ''),
-      ...lessons.map(({ id, title }, index) => new Option(`${index + 1}. ${title}`, id)),
-    );
+  list(groups: readonly LessonGroup[]): void {
+    this.#choice.replaceChildren(new Option(say('noLesson'), ''));
+    for (const { heading, lessons } of groups) {
+      const group = make('optgroup');
+      group.label = heading;
+      group.append(...lessons.map(({ name, label }) => new Option(label, name)));
+      this.#choice.append(group);
+    }
   }
 
   /** Shows a lesson from its beginning, or hides the pane. */
@@ -77,12 +81,24 @@ export class LessonPane {
 
   #step(index: number): HTMLElement {
     const { title, text, hint, commands } = this.#lesson!.steps[index]!;
-    const item = make('li', index < this.#done ? 'done' : '');
-    item.append(make('h3', '', title));
-    if (index !== this.#done) return item;
-    item.setAttribute('aria-current', 'step');
     const body = make('div');
     this.#fill(body, text);
+
+    if (index < this.#done) {
+      const item = make('li', 'done');
+      const folded = make('details');
+      // A step's text explains the output of its commands, which the reader sees only when the step is done.
+      folded.open = index === this.#done - 1;
+      folded.append(make('summary', '', title), body);
+      item.append(folded);
+      return item;
+    }
+
+    const item = make('li');
+    item.append(make('h3', '', title));
+    if (index > this.#done) return item;
+
+    item.setAttribute('aria-current', 'step');
     item.append(body, make('p', 'missing'));
     if (hint !== undefined) {
       const help = make('details');

@@ -1,6 +1,6 @@
 /** The site's page: terminals, views and a lesson. The swarm runs in a web worker. */
 import { applyStrings, element, say } from '../../views/webview/dom';
-import type { FramePort, FromWorker, ToWorker, ViewName } from '../protocol';
+import type { FramePort, FromWorker, KeptTab, ToWorker, ViewName } from '../protocol';
 import { demoActions, viewNames } from '../protocol';
 import { LessonPane } from './lesson';
 import { readStoredTab, storeTab } from './session-store';
@@ -30,6 +30,8 @@ const shared = element<HTMLDialogElement>('shared');
 const link = element<HTMLInputElement>('shared-link');
 const file = element<HTMLInputElement>('file');
 let text = '';
+/** False while a reload would lose something. */
+let isStored = true;
 
 /** Connects a view's iframe to the worker. */
 function connect(picture: ViewName): void {
@@ -49,6 +51,12 @@ function save(name: string, type: string, data: string | Uint8Array): void {
   made.download = name;
   made.click();
   setTimeout(() => URL.revokeObjectURL(made.href), 10_000);
+}
+
+function keepTab(kept: KeptTab): void {
+  const wasStored = isStored;
+  isStored = storeTab(kept);
+  if (isStored !== wasStored) element('told').textContent = isStored ? '' : say('notKept');
 }
 
 function handleMessage(message: FromWorker): void {
@@ -97,7 +105,10 @@ function handleMessage(message: FromWorker): void {
       if (confirm(message.question)) send(message.yes);
       break;
     case 'keep':
-      storeTab(message.kept);
+      keepTab(message.kept);
+      break;
+    case 'way back':
+      element('back').hidden = !message.exists;
       break;
     case 'told':
       element('told').textContent = message.message;
@@ -138,13 +149,18 @@ worker.onmessage = ({ data }: MessageEvent<FromWorker>) => handleMessage(data);
 worker.onerror = ({ message }) => {
   element('told').textContent = say('ended', message);
 };
-send({ kind: 'begin', language: navigator.language, link: location.hash, kept: readStoredTab() });
+const stored = readStoredTab();
+const newLink = stored.link === location.hash ? '' : location.hash;
+send({ kind: 'begin', language: navigator.language, link: newLink, kept: stored.kept });
 for (const picture of viewNames) connect(picture);
 for (const tab of panelTabs) tab.addEventListener('click', () => showPanel(tab.getAttribute('aria-controls')));
 // A link to an earlier moment opens the timeline, which leads back to the present.
 if (location.hash.includes('&at=')) showPanel('timeline');
 
 addEventListener('hashchange', () => send({ kind: 'follow', link: location.hash }));
+addEventListener('beforeunload', (event) => {
+  if (!isStored) event.preventDefault();
+});
 addEventListener('keydown', (event) => {
   if (event.key !== 'F6') return;
   event.preventDefault();
@@ -155,6 +171,8 @@ addEventListener('message', ({ data, origin }: MessageEvent<{ readonly leave?: u
   if (data?.leave === 1 || data?.leave === -1) moveFocus(document.activeElement, data.leave);
 });
 for (const what of demoActions) element(`try-${what}`).addEventListener('click', () => send({ kind: 'try', what }));
+element('start-over').addEventListener('click', () => send({ kind: 'start over' }));
+element('back').addEventListener('click', () => send({ kind: 'go back' }));
 element('share').addEventListener('click', () => send({ kind: 'share' }));
 element('open').addEventListener('click', () => file.click());
 file.addEventListener('change', async () => {

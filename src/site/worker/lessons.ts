@@ -4,6 +4,8 @@ import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { Lesson, LessonCluster } from '../../trials/exercises/lesson/lesson';
 import { LessonProgress } from '../../trials/exercises/lesson/lesson-progress';
 import { readLesson } from '../../trials/exercises/lesson/read-lesson';
+import type { LessonGroup } from '../../views/model/lesson-groups';
+import { groupLessons } from '../../views/model/lesson-groups';
 import type { Session } from '../../views/session';
 import type { ViewContext } from '../../views/view-context';
 import type { FromWorker, KeptLesson, LessonPage } from '../protocol';
@@ -38,8 +40,9 @@ export class Lessons {
     return this.#running && { id: this.#running.id, done: this.#running.progress.done };
   }
 
-  get list(): readonly { readonly id: string; readonly title: string }[] {
-    return [...this.#texts].map(([id, text]) => ({ id, title: /^# (.+)$/m.exec(text)?.[1] ?? id }));
+  get list(): readonly LessonGroup[] {
+    const titled = [...this.#texts].map(([name, text]) => ({ name, title: /^# (.+)$/m.exec(text)?.[1] ?? name }));
+    return Object.values(groupLessons(titled));
   }
 
   /** Starts a lesson on a new swarm, or goes on with the one that the tab has kept. */

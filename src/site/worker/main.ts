@@ -7,16 +7,19 @@ import { provideShellLibrary } from '../../simulation/unix/library/library';
 import { tryLiveConnections } from '../../views/connections/live-trial';
 import { fillMessagePlaceholders, t, useTranslator } from '../../views/model/l10n';
 import { Session } from '../../views/session';
-import { fromFile, toFile } from '../../views/sharing/file';
+import { toFile } from '../../views/sharing/file';
 import type { ViewContext } from '../../views/view-context';
 import { createViewContext } from '../../views/view-context';
-import { fromLink, toLink } from '../link';
-import type { FromWorker, KeptTab, ToWorker } from '../protocol';
+import { toLink } from '../link';
+import type { FromWorker, KeptTab, Replacement, ToWorker } from '../protocol';
 import { siteStrings } from '../strings';
 import type { ActionCommand } from './action-commands';
 import { demoCommand } from './action-commands';
 import { openCluster } from './cluster';
 import { Lessons } from './lessons';
+import { TabSaver } from './tab-saver';
+import type { TargetSwarm } from './target';
+import { readTarget } from './target';
 import { Terminals } from './terminals';
 import { ViewHosts } from './view-hosts';
 
@@ -46,9 +49,6 @@ interface Translation {
   readonly strings: Readonly<Record<string, string>>;
   readonly lessons: Content['lessons'];
 }
-
-/** The delay between a change and saving the journal, in wall milliseconds. */
-const saveDelay = 1_000;
 
 const post = (message: FromWorker): void => self.postMessage(message);
 const failed = (error: unknown): void =>
@@ -80,34 +80,45 @@ class Site {
   readonly #views: ViewHosts;
   readonly #terminals: Terminals;
   readonly #lessons: Lessons;
+  readonly #saver: TabSaver;
   #nodes = '';
   /** Resolves when the example is deployed. */
   #example: Promise<void> | undefined;
-  #saveTimer: ReturnType<typeof setTimeout> | undefined;
-  /** The journal of the user's swarm, as the tab keeps it. */
-  #ownJournal: string | undefined;
 
-  constructor({ lessons, files }: Content) {
-    const session = new Session(
-      () => openCluster(),
-      () => openCluster(this.#lessons.cluster),
+  constructor({ lessons, files }: Content, kept: KeptTab) {
+    const saver = new TabSaver(kept, {
+      session: () => session,
+      lesson: () => this.#lessons.state,
+      keep: (kept) => post({ kind: 'keep', kept }),
+    });
+    const journaled = () => saver.noteChange();
+    const session: Session = new Session(
+      () => openCluster({ branches: saver.branches, journaled }),
+      () => openCluster({ config: this.#lessons.cluster, journaled }),
     );
+    this.#saver = saver;
     this.#session = session;
     this.#context = createViewContext(
       session,
       (path) => this.#views.changed(path),
       (trial) => tryLiveConnections(trial, nodeTimers),
     );
-    this.#terminals = new Terminals(session, new Map(Object.entries(files)), (node, text) =>
-      post({ kind: 'output', node, text }),
-    );
+    this.#terminals = new Terminals({
+      session,
+      files: new Map(Object.entries(files)),
+      write(node, text) {
+        post({ kind: 'output', node, text });
+        saver.noteTime();
+      },
+      beforePrompt: () => saver.save(),
+    });
     this.#lessons = new Lessons({
       session,
       context: this.#context,
       texts: lessons,
       post: (message) => {
         post(message);
-        this.#saveSoon();
+        saver.noteChange();
       },
       switched: () => this.#views.changed('/lab/reset'),
     });
@@ -121,19 +132,43 @@ class Site {
     });
     this.#context.model.onDidChange(() => {
       this.#postNodes().catch(failed);
-      this.#saveSoon();
+      saver.noteTime();
     });
+    this.#context.travel.onDidChange(() => this.#postWayBack().catch(failed));
     post({ kind: 'strings', strings: siteStrings(), lessons: this.#lessons.list });
   }
 
+  /** Brings back what the tab has kept, and only then follows a new link, so that there is a way back. */
   async begin(link: string, { journal, lesson }: KeptTab): Promise<void> {
-    await this.#context.model.start();
-    if (journal !== undefined) {
-      this.#ownJournal = journal;
+    try {
+      await this.#context.model.start();
+      if (journal === undefined) return await this.#beginNewTab(link);
+
       await this.#context.client.lab.loadJournal(journal);
       if (lesson) await this.#lessons.start(lesson.id, lesson);
-    } else if (/[#&](swarm=|lesson=|empty$)/.test(link)) await this.#follow(link);
-    else this.#example = this.#runExample().catch(failed);
+    } finally {
+      this.#saver.start();
+    }
+
+    await this.#postWayBack();
+    await this.#replace({ kind: 'follow', link });
+  }
+
+  async #beginNewTab(link: string): Promise<void> {
+    const { client, travel } = this.#context;
+    const target = await readTarget({ kind: 'follow', link });
+    if (!target) {
+      this.#example = this.#runExample().catch(failed);
+      return this.#example;
+    }
+
+    if ('lesson' in target) {
+      this.#saver.start();
+      return this.#showLesson(target.lesson);
+    }
+
+    await client.lab.loadJournal(target.journal);
+    if (target.moment !== undefined) await travel.goTo(target.moment);
   }
 
   /**
@@ -149,36 +184,13 @@ class Site {
     await this.#views.dns.open({ service: 'go-demo' });
   }
 
-  #saveSoon(): void {
-    this.#saveTimer ??= setTimeout(() => {
-      this.#saveTimer = undefined;
-      void this.#save();
-    }, saveDelay);
-  }
-
-  /** Saves the user's swarm and the running lesson for a reload. */
-  async #save(): Promise<void> {
-    const session = this.#session;
-    const { isInLesson } = session;
-    const lesson = this.#lessons.state;
-    if (this.#context.model.state !== 'running' || (isInLesson && !lesson)) return;
-
-    const journal = await session
-      .client(undefined, { present: true })
-      .lab.journal()
-      .catch(() => undefined);
-    if (journal === undefined || isInLesson !== session.isInLesson) return;
-
-    if (!isInLesson) this.#ownJournal = journal;
-    post({ kind: 'keep', kept: { journal: this.#ownJournal, lesson: lesson && { ...lesson, journal } } });
-  }
-
   /** Starts a lesson, or ends the current one. */
   async #showLesson(id: string | undefined): Promise<void> {
     this.#terminals.endCommands();
-    await this.#save();
+    await this.#saver.save();
     await (id === undefined ? this.#lessons.end() : this.#lessons.start(id));
-    await this.#save();
+    await this.#saver.save();
+    await this.#postWayBack();
   }
 
   async handleMessage(message: ToWorker): Promise<void> {
@@ -204,10 +216,12 @@ class Site {
         await this.#share();
         break;
       case 'open':
-        await this.#load(message.file);
-        break;
       case 'follow':
-        await this.#follow(message.link);
+      case 'start over':
+        await this.#replace(message);
+        break;
+      case 'go back':
+        await this.#goBack();
         break;
       case 'lesson':
         await this.#showLesson(message.id);
@@ -215,26 +229,61 @@ class Site {
       case 'forget histories':
         for (const { id } of await this.#context.client.lab.branches()) await this.#context.client.lab.removeBranch(id);
         this.#views.changed();
+        await this.#postWayBack();
         break;
     }
   }
 
-  /** Opens the swarm, moment or lesson that a link names. */
-  async #follow(link: string): Promise<void> {
-    const lesson = new URLSearchParams(link.replace(/^#/, '')).get('lesson');
-    if (lesson !== null) await this.#showLesson(lesson);
-    const linked = await fromLink(link);
-    if (!linked) return;
-    await this.#load(linked.file);
-    if (linked.moment !== undefined) await this.#context.travel.goTo(linked.moment);
+  /** Shows another swarm. The user's own stays as an old history. A lesson's doesn't, so the user is asked first. */
+  async #replace(request: Replacement): Promise<void> {
+    const lesson = this.#lessons.state;
+    const target = await readTarget(request, lesson?.id);
+    if (!target) return;
+
+    post({ kind: 'told', message: '' });
+    if (lesson && lesson.done > 0 && !request.isConfirmed) {
+      const question = t('This deletes the lesson’s swarm. Your own swarm is kept.');
+      return post({ kind: 'confirm', question, yes: { ...request, isConfirmed: true } });
+    }
+
+    if ('lesson' in target) return this.#showLesson(target.lesson);
+    if (lesson) await this.#showLesson(undefined);
+    await this.#load(target);
   }
 
-  /** Loads a swarm from a file, and keeps the previous swarm as a history branch. */
-  async #load(file: Uint8Array): Promise<void> {
-    const { lines } = fromFile(file);
-    if (this.#session.isInLesson) await this.#showLesson(undefined);
-    await this.#context.travel.present();
-    await this.#context.travel.load(lines.join('\n'), t('a shared swarm'));
+  async #load({ journal, name, moment }: TargetSwarm): Promise<void> {
+    const { travel } = this.#context;
+    this.#terminals.endCommands();
+    await travel.present();
+
+    await travel.load(journal, name);
+    this.#views.changed('/lab/reset');
+    await this.#saver.save();
+
+    if (moment !== undefined) await travel.goTo(moment);
+  }
+
+  /** Returns the history that the shown swarm has replaced, if any. */
+  async #findReplaced(): Promise<string | undefined> {
+    const { lab } = this.#session.client(undefined, { present: true });
+    const replaced = (await lab.branches()).filter(({ note }) => note?.reason === 'replaced');
+    if (replaced.length === 0) return undefined;
+
+    const { start } = await lab.timeline({ limit: 0 });
+    return replaced.findLast(({ note }) => note?.successor.startsWith(start))?.id;
+  }
+
+  async #postWayBack(): Promise<void> {
+    post({ kind: 'way back', exists: (await this.#findReplaced()) !== undefined });
+  }
+
+  async #goBack(): Promise<void> {
+    const replaced = await this.#findReplaced();
+    if (replaced === undefined) return;
+
+    this.#terminals.endCommands();
+    await this.#context.travel.undo({ replaced });
+    this.#views.changed('/lab/reset');
   }
 
   async #share(): Promise<void> {
@@ -270,7 +319,7 @@ async function begin({ language, link, kept }: Extract<ToWorker, { kind: 'begin'
   ]);
   if (texts)
     useTranslator((message, ...values) => fillMessagePlaceholders(texts.strings[message] ?? message, ...values));
-  const made = new Site({ ...content, ...(texts && { lessons: texts.lessons }) });
+  const made = new Site({ ...content, ...(texts && { lessons: texts.lessons }) }, kept);
   made.begin(link, kept).catch(failed);
   return made;
 }

@@ -19,10 +19,20 @@ import type { Size } from '../protocol';
 const home = '/root';
 const folders = [home, '/tmp'];
 
+interface TerminalsOptions {
+  readonly session: Session;
+  /** The files of the home folder, by relative path. */
+  readonly files: ReadonlyMap<string, string>;
+  readonly write: (node: string, text: string) => void;
+  /** Runs when a command has ended. The next prompt waits for it. */
+  readonly beforePrompt: () => Promise<void>;
+}
+
 /** A shell for each node, with that machine's files. All shells share `folders` until the page closes. */
 export class Terminals {
   readonly #session: Session;
   readonly #write: (node: string, text: string) => void;
+  readonly #beforePrompt: () => Promise<void>;
   readonly #userFiles: UserFiles;
   readonly #history = new History();
   readonly #shells = new Map<string, ShellSession>();
@@ -32,9 +42,10 @@ export class Terminals {
     this.#opened = resolve;
   });
 
-  constructor(session: Session, files: ReadonlyMap<string, string>, write: (node: string, text: string) => void) {
+  constructor({ session, files, write, beforePrompt }: TerminalsOptions) {
     this.#session = session;
     this.#write = write;
+    this.#beforePrompt = beforePrompt;
     for (const [name, text] of files) {
       const path = `${home}/${name}`;
       const folder = path.slice(0, path.lastIndexOf('/'));
@@ -108,7 +119,7 @@ export class Terminals {
     return {
       files,
       sync,
-      syncAtPrompt: sync,
+      syncAtPrompt: () => sync().finally(this.#beforePrompt),
       clock: this.#session.clock,
       timers: nodeTimers,
       programs: hostPrograms,
