@@ -1,17 +1,21 @@
 import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
+import { setting } from '../cluster/settings';
 import type { CommandInput } from '../commands/command';
 import { registerAll } from '../commands/command';
 import type { StackDocuments } from '../stack-files/documents';
 import type { DeployResult } from '../stacks/deploy';
 import { deploy } from '../stacks/deploy';
+import { loadFile } from '../stacks/files';
+import { notifyWithButtons } from '../ui/buttons';
 import { showError } from '../ui/errors';
 import type { Example } from './catalogue';
 import { examples } from './catalogue';
 import { exampleUri, registerExampleFiles } from './files';
 import { learn } from './learn';
 import { nextSteps, offerSteps } from './next-steps';
+import { findObstacle } from './obstacles';
 import { speedUpClock } from './speed-up';
 import { registerStepLenses } from './step-lenses';
 
@@ -42,6 +46,13 @@ async function start(
     if (wanted === undefined) return undefined;
     throw new Error(`"${wanted}" isn’t an example. Choose one of: ${examples.map(({ id }) => id).join(', ')}`);
   }
+
+  // A lesson's swarm is deleted with the next lesson, and the example would be lost with it.
+  if (app.session.isInLesson) await vscode.commands.executeCommand('swarmscope.leaveLesson');
+  await app.start(true);
+  if (app.travel.moment !== undefined) await app.travel.present();
+  if (!(await checkRoom(app, example, isProgram))) return undefined;
+
   // Open the topology first, so that the user sees the services appear.
   await vscode.commands.executeCommand('swarmscope.showTopology', {
     beside: true,
@@ -55,14 +66,40 @@ async function start(
   return deployed;
 }
 
+/** Returns true if the whole example can start. Otherwise says why not, and offers a way on. */
+async function checkRoom(app: App, { id, title }: Example, isProgram: boolean): Promise<boolean> {
+  const { config } = await loadFile(exampleUri(id), {});
+  await app.model.refresh();
+  const hasManager = app.model.swarm === 'active';
+  const obstacle = hasManager
+    ? findObstacle(app.model, id, config)
+    : t('It needs a manager in swarm mode, which came with Docker 1.12.');
+  if (obstacle === undefined) return true;
+
+  const text = `${t('The example "{0}" wasn’t started.', title())} ${obstacle}`;
+  if (isProgram) throw new Error(text);
+
+  const anew = {
+    label: t('Start on a New Swarm'),
+    async run() {
+      if (app.session.isInLesson) await vscode.commands.executeCommand('swarmscope.leaveLesson');
+      if (await vscode.commands.executeCommand('swarmscope.startOver'))
+        await vscode.commands.executeCommand('swarmscope.startExample', id);
+    },
+  };
+  const learn = { label: t('Learn…'), run: () => vscode.commands.executeCommand('swarmscope.learn') };
+  // A new swarm follows the settings.
+  const helpsAnew = setting('era') === '1.12' && setting('initialSwarm');
+  notifyWithButtons(app.log, 'warning', text, [helpsAnew ? anew : learn]);
+  return false;
+}
+
 async function run(
   app: App,
   documents: StackDocuments,
   example: Example,
   isProgram: boolean,
 ): Promise<DeployResult | undefined> {
-  await app.start(true);
-  if (app.travel.moment !== undefined) await app.travel.present();
   if (app.model.clock?.paused) await vscode.commands.executeCommand('swarmscope.resumeTime');
 
   let restoreSpeed = () => {};

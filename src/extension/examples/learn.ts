@@ -1,6 +1,8 @@
 // The one list of the ways to learn. It starts with the tutorial.
 import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
+import type { LessonGroup } from '../../views/model/lesson-groups';
+import { groupLessons } from '../../views/model/lesson-groups';
 import type { App } from '../app';
 import type { CommandInput } from '../commands/command';
 import { packagedLessons } from '../lessons/catalogue';
@@ -23,35 +25,39 @@ async function openTutorial({ extensionUri }: vscode.ExtensionContext): Promise<
   else await vscode.commands.executeCommand('workbench.action.openWalkthrough', walkthroughID);
 }
 
-/** With the argument `'tutorial'`, it opens the list's first entry at once. */
-export async function learn({ context }: App, input: CommandInput): Promise<void> {
-  if (input.text('id') === 'tutorial') return openTutorial(context);
+/** What the user builds in the tutorial belongs in their own swarm, because a lesson's is deleted. */
+async function startTutorial(app: App): Promise<void> {
+  if (app.session.isInLesson) await vscode.commands.executeCommand('swarmscope.leaveLesson');
+  await openTutorial(app.context);
+}
 
-  const lessons = await packagedLessons(context);
+function listLessons(group: LessonGroup): Item[] {
+  const { description } = group;
+  const lessons = group.lessons.map(({ name, label }) => ({ label, description, run: command('startLesson', name) }));
+  return [heading(group.heading), ...lessons];
+}
+
+/** With the argument `'tutorial'`, it opens the list's first entry at once. */
+export async function learn(app: App, input: CommandInput): Promise<void> {
+  if (input.text('id') === 'tutorial') return startTutorial(app);
+
+  const { talk, course, faults } = groupLessons(await packagedLessons(app.context));
   const items: Item[] = [
     {
       label: t('Tutorial'),
       description: t('How services find each other, in ten minutes'),
-      run: () => openTutorial(context),
+      run: () => startTutorial(app),
     },
-    heading(t('Lessons')),
-    ...lessons.map(({ name, title }, index) => ({
-      label: `${index + 1}. ${title}`,
-      description: t('lesson'),
-      run: command('startLesson', name),
-    })),
+    ...listLessons(talk),
+    ...listLessons(course),
     heading(t('Examples')),
     ...examples.map(({ id, title }) => ({
       label: title(),
       description: t('example'),
       run: command('startExample', id),
     })),
+    ...listLessons(faults),
     heading(''),
-    {
-      label: t('Guided Experiments'),
-      description: t('Watch a swarm recover from a fault'),
-      run: command('showExperiments'),
-    },
     { label: t('Manual'), run: command('openManual') },
   ];
 
