@@ -20,7 +20,8 @@ const lastGroup = '.editor-group-container >> nth=-1';
 
 /**
  * The part of the window that each picture shows. `window` is the window's size for that picture, `wider` and `higher`
- * drag the part's edge by so many pixels, `hover` gets the mouse, and `cut` leaves out the empty rest.
+ * drag the part's edge by so many pixels, `hover` gets the mouse, `cut` leaves out the empty rest, and
+ * `rightOf` a column on the left.
  */
 const frames = {
   'two-services': { part: lastGroup, window: { height: 520 } },
@@ -30,7 +31,7 @@ const frames = {
   'map-arrow': { part: lastGroup, window: { width: 2150, height: 800 } },
   dns: { part: '.part.panel', higher: 20 },
   terminal: { part: '.part.panel', higher: 20, window: { width: 1580 } },
-  preview: { part: editors, window: { height: 560 } },
+  preview: { part: editors, window: { width: 1600, height: 560 }, rightOf: '.editor-group-container >> nth=0' },
   snippets: { part: editors, cut: { width: 760, height: 390 } },
   palette: { part: '.quick-input-widget' },
   repository: { part: editors, window: { height: 768 } },
@@ -53,7 +54,7 @@ async function dragEdge(page, part, right, up) {
 }
 
 async function takePicture({ page }, name) {
-  const { part, window, wider = 0, higher = 0, hover, cut } = frames[name];
+  const { part, window, wider = 0, higher = 0, hover, cut, rightOf } = frames[name];
   await page.locator('.statusbar-item', { hasText: 'Deploying' }).waitFor({ state: 'hidden' });
   await dragEdge(page, part, wider, higher);
   await page.setViewportSize({ ...options.viewport, ...window });
@@ -65,6 +66,9 @@ async function takePicture({ page }, name) {
   for (const frame of page.frames()) await frame.getByText('Trying a fix on a copy').waitFor({ state: 'hidden' });
 
   const clip = { ...(await page.locator(part).boundingBox()), ...cut };
+  const leftOut = rightOf ? (await page.locator(rightOf).boundingBox()).width : 0;
+  clip.x += leftOut;
+  clip.width -= leftOut;
   const input = await page.screenshot({ clip, style: '.notifications-toasts { display: none !important }' });
   const reduced = execFileSync('pngquant', ['--nofs', '--strip', '128', '-'], { input });
   fs.writeFileSync(path.join(target, `${name}.png`), reduced);

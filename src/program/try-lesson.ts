@@ -89,7 +89,8 @@ async function tryStep(
   const ended = new AbortController();
   const hasEnded = await new Promise<boolean>((resolve) => {
     const shell = startShell(machine, {
-      argv: ['bash', '-c', commands],
+      // The reader's shell is interactive, so it expands aliases.
+      argv: ['bash', '-c', `shopt -s expand_aliases; ${commands}`],
       env: { HOME: '/root', USER: 'root' },
       cwd: '/root',
       stdin: noInput,

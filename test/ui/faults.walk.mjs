@@ -96,4 +96,13 @@ export default async function walk(workbench, step) {
     await workbench.runCommand('Swarmscope: Heal Everything');
     await workbench.tree('Faults').waitFor({ state: 'hidden' });
   });
+
+  await step('a chaos run with a given seed ends with a report', async () => {
+    await workbench.runCommand('Swarmscope: Run Chaos on a Copy');
+    await workbench.pick('duration in simulated time', '10 minutes');
+    await workbench.answer('Enter a random seed', '7');
+    const report = await workbench.webview('td');
+    await report.locator('h2', { hasText: 'Faults' }).waitFor();
+    await workbench.shot('chaos');
+  });
 }

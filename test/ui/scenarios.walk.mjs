@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 
-export const follows = 'experiments';
+export const follows = 'faults';
 
 const failing = `stacks: {talk: stack.yml}
 tests:

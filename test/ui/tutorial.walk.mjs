@@ -250,7 +250,7 @@ async function previewFile(workbench, step, look) {
   await step("the preview shows only this folder's stacks, and follows an edit", async () => {
     applyEdit(workbench.folder, notes);
     await workbench.openFile(notes.file);
-    await workbench.runCommand(named('View: Join All Editor Groups'));
+    await workbench.runCommand(named('View: Toggle Primary Side Bar Visibility'));
     await workbench.page.locator(`.editor-actions [aria-label^="${named('Preview Map')}"]`).click();
     const map = await workbench.webview(arrow('works', 'cache'));
     assert.doesNotMatch(await map.locator('#map').textContent(), /running/);
@@ -260,6 +260,7 @@ async function previewFile(workbench, step, look) {
     await workbench.webview(arrow('fails', 'cache'));
     await workbench.editor.locator('.squiggly-error, .squiggly-warning').first().waitFor();
     await map.locator('.repair button').waitFor();
+    await workbench.page.locator('.tab.active', { hasText: 'discovery.md' }).waitFor();
     await look('preview', map);
 
     await workbench.page.locator('.view-line', { hasText: 'nginx' }).click();
@@ -272,6 +273,7 @@ async function previewFile(workbench, step, look) {
     const services = await valuesOf(map.locator('#map .box:is([data-id^=service], [data-id^=stack])'), 'name');
     assert.deepEqual([...new Set(services.map((name) => name.split('_')[0]))], ['example', 'notes']);
     assert.equal(await map.locator('#map-problems').isVisible(), false);
+    await workbench.openContainer('Swarmscope');
   });
 }
 

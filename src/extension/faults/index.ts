@@ -9,10 +9,8 @@ import { setting } from '../cluster/settings';
 import type { Command, CommandInput } from '../commands/command';
 import { commandTarget, registerAll } from '../commands/command';
 import { notifyChange } from '../timeline/undo';
-import { oneTab } from '../ui/one-tab';
 import { chaosCommand } from './chaos';
 import { FaultList } from './fault-list';
-import { ExperimentsPanel } from './panel';
 import { askContainer, askImage, askNumber, askPlane, askSide } from './questions';
 
 /** Prompts for a fault's missing parameters and returns its request, or undefined if the user cancels. */
@@ -179,17 +177,6 @@ export function registerFaults(app: App): { readonly faults: readonly LabFault[]
       for (const { id } of faults) await lab.removeFault(id);
       await list.read();
       return faults.map(({ id }) => id);
-    },
-  });
-  const tab = oneTab(app, ExperimentsPanel.viewType, t('Guided Experiments'), (panel) => {
-    return new ExperimentsPanel(app, panel);
-  });
-  commands.push({
-    id: 'showExperiments',
-    async run() {
-      if (app.real !== undefined)
-        throw new Error(t('The editor is connected to a real swarm. Return to the simulation first.'));
-      tab.show();
     },
   });
   commands.push(chaosCommand(app));

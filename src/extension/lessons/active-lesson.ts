@@ -14,9 +14,14 @@ const replacingPaths = /^\/lab\/(reset|journal|branches\/.*\/return)/;
 export class ActiveLesson implements vscode.Disposable {
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onDidChange = this.#changed.event;
+  readonly #replaced = new vscode.EventEmitter<void>();
+  /** Fires when the lesson has another swarm than before, as after *Start Over*. */
+  readonly onDidReplaceSwarm = this.#replaced.event;
   readonly #listener: vscode.Disposable;
   #lesson: Lesson | undefined;
   #progress: LessonProgress | undefined;
+  /** The start time of the swarm that was followed last. */
+  #swarm: string | undefined;
   /** Counts the attempts to follow the lesson, of which only the last one goes on. */
   #attempt = 0;
 
@@ -107,6 +112,9 @@ export class ActiveLesson implements vscode.Disposable {
     });
     this.#progress = progress;
     this.#changed.fire();
+
+    if (this.#swarm !== undefined && this.#swarm !== start) this.#replaced.fire();
+    this.#swarm = start;
   }
 
   #onProgress(progress: LessonProgress, swarm: string): void {
@@ -130,5 +138,6 @@ export class ActiveLesson implements vscode.Disposable {
     this.#stop();
     this.#listener.dispose();
     this.#changed.dispose();
+    this.#replaced.dispose();
   }
 }

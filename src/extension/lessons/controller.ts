@@ -9,7 +9,7 @@ import { machineFor } from '../terminals/swarm/machine';
 import { notifyWithButtons } from '../ui/buttons';
 import type { ActiveLesson } from './active-lesson';
 import { wrappingOutput } from './cell-output';
-import { markdownOf, notebookType } from './notebook';
+import { hasRun, markdownOf, notebookType } from './notebook';
 
 /** The time for which output is buffered before the cell shows it, in milliseconds. */
 const outputDelay = 50;
@@ -49,6 +49,19 @@ export function registerController(app: App, activeLesson: ActiveLesson): void {
     queues.set(notebook, all);
     await all;
   };
+  // The ticks and outputs of the cells tell of a swarm that is gone.
+  const clearCells = async (): Promise<void> => {
+    const notebook = vscode.workspace.notebookDocuments.find(({ uri }) => uri.toString() === activeLesson.uri);
+    if (!notebook) return;
+
+    await queues.get(notebook);
+    for (const cell of notebook.getCells().filter(hasRun)) {
+      const execution = controller.createNotebookCellExecution(cell);
+      execution.start();
+      await execution.clearOutput();
+      execution.end(undefined);
+    }
+  };
   // Marks this kernel as preferred, so that the editor doesn't prompt for one.
   const prefer = (notebook: vscode.NotebookDocument): void => {
     if (notebook.notebookType === notebookType)
@@ -59,6 +72,7 @@ export function registerController(app: App, activeLesson: ActiveLesson): void {
     controller,
     vscode.workspace.onDidOpenNotebookDocument(prefer),
     app.onDidChangeLab((path) => path === '/lab/reset' && closeShell()),
+    activeLesson.onDidReplaceSwarm(() => clearCells().catch((error: unknown) => app.log.warn(String(error)))),
     { dispose: closeShell },
   );
 }

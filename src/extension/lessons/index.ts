@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { lessonEnding } from '../../trials/exercises/lesson/lesson';
 import { readLesson } from '../../trials/exercises/lesson/read-lesson';
 import { t } from '../../views/model/l10n';
+import { groupLessons } from '../../views/model/lesson-groups';
 import type { App } from '../app';
 import type { CommandInput } from '../commands/command';
 import { registerAll } from '../commands/command';
@@ -14,7 +15,7 @@ import { packagedLessons } from './catalogue';
 import { registerController } from './controller';
 import { endLessonOfEarlierRelease } from './earlier-release';
 import { markdownOf, notebookType, serializer } from './notebook';
-import { registerStatus, stepOf } from './status';
+import { registerReasons, registerStatus, stepOf } from './status';
 
 export function registerLessons(app: App): void {
   const activeLesson = new ActiveLesson(app, (lesson) => void offerNext(app, lesson.title));
@@ -38,6 +39,7 @@ export function registerLessons(app: App): void {
     activeLesson,
     vscode.workspace.registerNotebookSerializer(notebookType, serializer, { transientOutputs: true }),
     registerStatus(activeLesson),
+    registerReasons(activeLesson),
     vscode.workspace.onDidOpenNotebookDocument(resume),
     activeLesson.onDidChange(() => showInStatusBar(app)),
   );
@@ -59,6 +61,7 @@ export function registerLessons(app: App): void {
       },
     },
     { id: 'leaveLesson', run: leave },
+    { id: 'showExperiments', opens: false, run: async () => vscode.commands.executeCommand('swarmscope.startLesson') },
     { id: 'doLessonStep', opens: false, run: (_, input) => doStep(activeLesson, input) },
     {
       id: 'showLessonHint',
@@ -115,10 +118,14 @@ async function packagedCopy(app: App, input: CommandInput): Promise<vscode.Uri |
 }
 
 async function choose(lessons: Awaited<ReturnType<typeof packagedLessons>>) {
-  const items = lessons.map((lesson, index) => ({ label: `${index + 1}. ${lesson.title}`, lesson }));
+  const items = Object.values(groupLessons(lessons)).flatMap(({ heading, description, lessons: listed }) => [
+    { label: heading, kind: vscode.QuickPickItemKind.Separator, name: '' },
+    ...listed.map(({ label, name }) => ({ label, description, name })),
+  ]);
   const title = t('Start a Lesson');
   const placeHolder = t('Each lesson uses a new swarm. Your own swarm is kept.');
-  return (await vscode.window.showQuickPick(items, { title, placeHolder }))?.lesson;
+  const chosen = await vscode.window.showQuickPick(items, { title, placeHolder, matchOnDescription: true });
+  return lessons.find(({ name }) => name === chosen?.name);
 }
 
 /** Announces that a lesson is finished, and offers the next lesson or the user's own swarm. */

@@ -42,3 +42,6 @@ export function markdownOf(notebook: vscode.NotebookDocument): string {
     })),
   );
 }
+
+/** Returns true if a cell shows the result of a run. */
+export const hasRun = ({ executionSummary }: vscode.NotebookCell): boolean => executionSummary?.success !== undefined;

@@ -1,8 +1,9 @@
 import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
+import { lessonLanguage } from '../manifest/lesson-language';
 import type { ActiveLesson } from './active-lesson';
 import { stepsIn } from './cells';
-import { notebookType } from './notebook';
+import { hasRun, notebookType } from './notebook';
 
 /** Returns the zero-based index of a cell's step, or -1 before the first step. */
 export function stepOf(cell: vscode.NotebookCell): number {
@@ -37,4 +38,37 @@ export function registerStatus(activeLesson: ActiveLesson): vscode.Disposable {
       ];
     },
   });
+}
+
+/**
+ * Shows why the step isn't done, behind the commands of its cell. A cell's status bar has no room for that, but its
+ * lines wrap.
+ */
+export function registerReasons(activeLesson: ActiveLesson): vscode.Disposable {
+  const changed = new vscode.EventEmitter<void>();
+  const provideInlayHints = (document: vscode.TextDocument): vscode.InlayHint[] => {
+    const cells = vscode.workspace.notebookDocuments.flatMap((notebook) => notebook.getCells());
+    const cell = cells.find((candidate) => candidate.document === document);
+    const progress = cell && activeLesson.progressOf(cell.notebook.uri);
+    if (!progress?.missing || !cell || stepOf(cell) !== progress.done) return [];
+    // Before the reader has tried anything, the reason would only confuse.
+    if (!hasRun(cell) && !progress.offersHint) return [];
+
+    const { end } = document.lineAt(document.lineCount - 1).range;
+    const reason = new vscode.InlayHint(end, `# ${t('Not done yet')}: ${progress.missing}`);
+    reason.paddingLeft = true;
+    return [reason];
+  };
+
+  return vscode.Disposable.from(
+    changed,
+    activeLesson.onDidChange(() => changed.fire()),
+    vscode.workspace.onDidChangeNotebookDocument(({ cellChanges }) => {
+      if (cellChanges.some(({ executionSummary }) => executionSummary)) changed.fire();
+    }),
+    vscode.languages.registerInlayHintsProvider(lessonLanguage, {
+      onDidChangeInlayHints: changed.event,
+      provideInlayHints,
+    }),
+  );
 }

@@ -113,6 +113,7 @@ export const TreeItemCollapsibleState = {};
 export const ViewColumn = {};
 export const version = '1.108.0';
 export const env = { language: 'en' };
+export const languages = { registerInlayHintsProvider: () => nothing() };
 export const extensions = { getExtension() {} };
 
 const nothing = () => new Disposable(() => {});
@@ -220,6 +221,7 @@ export const workspace = {
   onDidChangeConfiguration: nothing,
   onDidCloseTextDocument: nothing,
   onDidOpenNotebookDocument: nothing,
+  onDidChangeNotebookDocument: nothing,
   onDidCloseNotebookDocument: nothing,
 };
 

@@ -1,4 +1,5 @@
 import type { ProfileName } from '../../../api';
+import type { Era } from '../../../simulation/network/eras/era';
 import type { Expectation } from '../scenario/scenario';
 
 /**
@@ -19,6 +20,7 @@ export interface LessonCluster {
   readonly nodes: number;
   readonly managers: number;
   readonly profile: ProfileName;
+  readonly era?: Era;
   readonly seed: number;
   readonly pathMtu?: number;
 }

@@ -2,6 +2,7 @@ import type { Token } from 'marked';
 import { lexer } from 'marked';
 import { defaultProfile, profileNames } from '../../../api';
 import { closestSpelling } from '../../../formats/spelling';
+import { eras } from '../../../simulation/network/eras/era';
 import { DocumentReader } from '../../../stack/yaml/reader';
 import { mapping, oneOf, optional, wholeNumber } from '../../../stack/yaml/shapes';
 import { SourceDocument } from '../../../stack/yaml/source';
@@ -141,6 +142,7 @@ const clusterSchema = mapping({
   nodes: optional(wholeNumber(1, 100)),
   managers: optional(wholeNumber(1)),
   profile: optional(oneOf(profileNames)),
+  era: optional(oneOf(eras)),
   seed: optional(wholeNumber()),
   pathMtu: optional(wholeNumber(576)),
 });

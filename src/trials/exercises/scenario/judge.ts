@@ -7,7 +7,7 @@ import { runsNow } from '../../../observation/observation';
 import { slotsOf } from '../../../observation/slots';
 import { causeOf, codesMeantBy } from '../../../rules/codes';
 import { stackLabel } from '../../../stack/convert/namespace';
-import type { Amount, Expectation } from './scenario';
+import type { Amount, Expectation, ObjectKind } from './scenario';
 
 /** The cluster under test: a trial cluster, or the user's own simulation. */
 interface JudgeTarget {
@@ -81,6 +81,10 @@ function checkExpectation(trial: JudgeTarget, expectation: Expectation): Promise
       return judgeNode(trial, expectation);
     case 'quorum':
       return judgeQuorum(trial, expectation);
+    case 'object':
+      return judgeObject(trial, expectation);
+    case 'fault':
+      return judgeFault(trial, expectation);
   }
 }
 
@@ -123,12 +127,22 @@ async function judgeUpdate(trial: JudgeTarget, { service, state }: Of<'update'>)
   return `the update of ${service} is ${UpdateStatus.State}: ${UpdateStatus.Message}`;
 }
 
+/** Returns the IDs of a service's running tasks, or of the container with this name. Throws if nothing can ask. */
+async function findAskers(trial: JudgeTarget, from: string): Promise<string[]> {
+  const container = (await trial.client.lab.containers()).find(({ name }) => name === from);
+  if (container?.state === 'running') return [container.id];
+  if (container) throw new Error(`the container ${from} doesn't run`);
+
+  const tasks = await runningTasks(trial, await findService(trial, from));
+  if (tasks.length === 0) throw new Error(`no task of ${from} runs that could ask`);
+  return tasks.map(({ ID }) => ID);
+}
+
 async function judgeResolves(trial: JudgeTarget, { from, name, to, addresses, cause }: Of<'resolves'>) {
-  const askers = await runningTasks(trial, await findService(trial, from));
-  if (askers.length === 0) return `no task of ${from} runs that could ask`;
+  const askers = await findAskers(trial, from);
   const wanted = to === undefined || to === 'nothing' ? undefined : await addressesOf(trial, to);
-  for (const { ID } of askers) {
-    const { rcode, answers, troubles } = await trial.client.lab.lookUp({ from: ID, name }, cause !== undefined);
+  for (const asker of askers) {
+    const { rcode, answers, troubles } = await trial.client.lab.lookUp({ from: asker, name }, cause !== undefined);
     const found = answers.filter(({ type }) => type === 'A').map(({ data }) => data);
     const told = found.length > 0 ? found.join(', ') : rcode === 'NOERROR' ? 'nothing' : rcode;
     const isRight =
@@ -167,12 +181,11 @@ function otherCause(cause: string, troubles: readonly Trouble[] | undefined): st
 }
 
 async function judgeRequest(trial: JudgeTarget, { from, url, status, fails, idle, cause }: Of<'request'>) {
-  const askers = from === undefined ? [undefined] : await runningTasks(trial, await findService(trial, from));
-  if (askers.length === 0) return `no task of ${from} runs that could ask`;
+  const askers = from === undefined ? [undefined] : await findAskers(trial, from);
   for (const asker of askers) {
     const answer = await trial.client.lab.http({
       url,
-      ...(asker ? { from: asker.ID } : {}),
+      ...(asker ? { from: asker } : {}),
       ...(idle && { kept: { idle: idle / 1_000 } }),
     });
     // Ignore the status of an answer that isn't HTTP, such as a database's.
@@ -224,6 +237,7 @@ async function judgeNode({ client }: JudgeTarget, { node, state }: Of<'node'>) {
     Spec.Availability ?? 'active',
     Spec.Role,
     ...(ManagerStatus?.Leader ? ['leader'] : []),
+    ...(ManagerStatus?.Reachability === 'reachable' && !ManagerStatus.Leader ? ['reachable'] : []),
   ];
   return states.includes(state) ? undefined : `${node} is ${states.join(', ')}`;
 }
@@ -238,6 +252,32 @@ async function judgeQuorum({ client }: JudgeTarget, { has }: Of<'quorum'>) {
   );
   if (lost !== has) return undefined;
   return has ? 'too few managers are online for a leader' : 'the managers have a leader';
+}
+
+async function judgeObject({ client }: JudgeTarget, { kind, name, exists }: Of<'object'>) {
+  const names = await listNames(client, kind);
+  const isThere = names.includes(name) || (kind === 'image' && names.includes(`${name}:latest`));
+  if (isThere === exists) return undefined;
+  return exists ? `there is no ${kind} "${name}"` : `the ${kind} "${name}" still exists`;
+}
+
+async function listNames(client: EngineClient, kind: ObjectKind): Promise<string[]> {
+  switch (kind) {
+    case 'container':
+      return (await client.lab.containers()).map(({ name }) => name);
+    case 'image':
+      return (await client.images.list()).flatMap(({ RepoTags }) => RepoTags ?? []);
+    case 'network':
+      return (await client.networks.list()).map(({ Name }) => Name);
+    case 'volume':
+      return (await client.volumes.list()).map(({ Name }) => Name);
+  }
+}
+
+async function judgeFault({ client }: JudgeTarget, { kind }: Of<'fault'>) {
+  const active: string[] = (await client.lab.faults()).map((fault) => fault.kind);
+  if (kind === 'none') return active.length === 0 ? undefined : `a fault is still active: ${active.join(', ')}`;
+  return active.includes(kind) ? undefined : `there is no fault "${kind}"`;
 }
 
 function compare(actual: number, { relation, number }: Amount, told: string): string | undefined {

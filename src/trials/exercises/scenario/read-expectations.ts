@@ -18,7 +18,7 @@ import {
 } from '../../../stack/yaml/shapes';
 import type { Path } from '../../../stack/yaml/values';
 import type { Amount, Expectation } from './scenario';
-import { nodeStates } from './scenario';
+import { nodeStates, objectKinds } from './scenario';
 
 const amountPattern = /^(>=|<=|>|<|=)?\s*(\d+)$/;
 const notAmount = 'must be a number, or one with >=, <=, > or < before it';
@@ -44,7 +44,7 @@ const updateState = oneOf([
 ]);
 
 const lookup = mapping({
-  from: documented(text, { description: 'Service that asks.' }),
+  from: documented(text, { description: 'Service or container that asks.' }),
   name: text,
   to: optional(text, 'A service, an address, or "nothing".'),
   addresses: optional(amount, 'Number of addresses in the answer.'),
@@ -53,7 +53,10 @@ const lookup = mapping({
 
 const request = z.union([
   mapping({
-    from: optional(text, 'Service that sends the request. Without it, the request comes from outside the swarm.'),
+    from: optional(
+      text,
+      'Service or container that sends the request. Without it, the request comes from outside the swarm.',
+    ),
     url: text,
     status: optional(wholeNumber(100)),
     fails: optional(flag, 'The request gets no answer.'),
@@ -62,6 +65,9 @@ const request = z.union([
   }),
   converted(text, (url) => ({ url })),
 ]);
+
+const names = z.optional(oneOrMany(text));
+const objects = mapping({ container: names, image: names, network: names, volume: names });
 
 /** A key without a value is a mistake here, because a test would pass without having looked. */
 const expected = <Of extends z.ZodMiniType>(shape: Of, description: string) =>
@@ -83,6 +89,9 @@ const kinds = mapping({
   ),
   node: expected(byName(oneOrMany(oneOf(nodeStates))), 'Nodes with their state, availability or role.'),
   quorum: expected(flag, 'Whether enough managers are online to have a leader.'),
+  exists: expected(objects, 'Containers on any node, and images, networks and volumes on the first one.'),
+  gone: expected(objects, 'Containers, images, networks and volumes that must not exist.'),
+  fault: expected(text, 'Kind of a simulated fault that is active, or "none".'),
 });
 
 export const expectationsSchema = oneOrMany(documented(kinds, { id: 'expectations' }));
@@ -99,7 +108,7 @@ export function placeExpectations(
 }
 
 function* listExpectations(given: z.output<typeof kinds>, path: Path, reader: DocumentReader): Generator<Expectation> {
-  const { pending, quorum } = given;
+  const { pending, quorum, fault } = given;
   const placeOf = (...rest: Path) => reader.placeOf([...path, ...rest]);
 
   const amounts = {
@@ -127,5 +136,11 @@ function* listExpectations(given: z.output<typeof kinds>, path: Path, reader: Do
     for (const [state, at] of itemsAt(states, ['node', node]))
       yield { check: 'node', node, state, place: placeOf(...at) };
 
+  for (const key of ['exists', 'gone'] as const)
+    for (const kind of objectKinds)
+      for (const [name, at] of itemsAt(given[key]?.[kind], [key, kind]))
+        yield { check: 'object', kind, name, exists: key === 'exists', place: placeOf(...at) };
+
+  if (fault !== undefined) yield { check: 'fault', kind: fault, place: placeOf('fault') };
   if (quorum !== undefined) yield { check: 'quorum', has: quorum, place: placeOf('quorum') };
 }

@@ -94,8 +94,8 @@ export type Expectation = { readonly place: Place } & (
   | { readonly check: 'pending'; readonly service?: string; readonly amount: Amount }
   | { readonly check: 'update'; readonly service: string; readonly state: UpdateState }
   /**
-   * A lookup from every running task of `from`. `to` is a service, an address or `nothing`; if absent, any address
-   * passes. `addresses` is the expected number of addresses.
+   * A lookup from every running task of `from`, or from the container of that name. `to` is a service, an address or
+   * `nothing`; if absent, any address passes. `addresses` is the expected number of addresses.
    */
   | {
       readonly check: 'resolves';
@@ -125,7 +125,25 @@ export type Expectation = { readonly place: Place } & (
   | { readonly check: 'node'; readonly node: string; readonly state: (typeof nodeStates)[number] }
   /** Expects that enough managers are online to elect a leader, or that too few are. */
   | { readonly check: 'quorum'; readonly has: boolean }
+  /** An engine has an object of this name, or none has. */
+  | { readonly check: 'object'; readonly kind: ObjectKind; readonly name: string; readonly exists: boolean }
+  /** A simulated fault of this kind is active. With `none`, no fault is. */
+  | { readonly check: 'fault'; readonly kind: string }
 );
 
+/** The objects of an engine that exist without swarm mode too. */
+export const objectKinds = ['container', 'image', 'network', 'volume'] as const;
+export type ObjectKind = (typeof objectKinds)[number];
+
 /** The states, availabilities and roles that a test can expect of a node. */
-export const nodeStates = ['ready', 'down', 'active', 'pause', 'drain', 'worker', 'manager', 'leader'] as const;
+export const nodeStates = [
+  'ready',
+  'down',
+  'active',
+  'pause',
+  'drain',
+  'worker',
+  'manager',
+  'leader',
+  'reachable',
+] as const;
