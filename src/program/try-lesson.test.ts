@@ -22,6 +22,10 @@ it.each(lessonNames(files))('the commands of the lesson %s complete all of its s
   expect(await failures(textOf(`${name}${lessonEnding}`))).toEqual([]);
 });
 
+it.each(files.filter((file) => /-(talk|fault)-.*\.zh-cn\./.test(file)))('so do those of %s', async (file) => {
+  expect(await failures(textOf(file))).toEqual([]);
+});
+
 it('translated lessons have the same commands and expectations as the originals', () => {
   const checked = (file: string) => {
     const { lesson, problems } = readLesson(textOf(file));

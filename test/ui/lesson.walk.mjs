@@ -61,6 +61,7 @@ export default async function walk(workbench, step) {
   await step('after an error, a cell shows the whole message, its state and the hint', async () => {
     await workbench.learn('1. Your first service');
     await workbench.welcome('Services');
+    await page.locator('.pane-header', { hasText: /Services.*Lesson/ }).waitFor();
     await cellItem('Do It for Me').click();
     await cellItem(/^\s*Done/).waitFor();
     const notebook = await workbench.webview('.output');
@@ -77,6 +78,7 @@ export default async function walk(workbench, step) {
     const error = notebook.locator('.output code', { hasText: /not found|no such service/i });
     await error.waitFor();
     await cellItem('Hint').waitFor();
+    await page.locator('.code-cell-row .view-lines', { hasText: /Not\sdone\syet:\sthere\sis\sno/ }).waitFor();
     await workbench.shot('error');
     assert.ok(
       await error.evaluate((code) => code.getBoundingClientRect().right <= window.innerWidth),
@@ -101,6 +103,7 @@ export default async function walk(workbench, step) {
     await workbench.welcome('Services');
     await cellItem(/^\s*Done/).waitFor({ state: 'hidden' });
     await cellItem('Not done yet').waitFor();
+    await page.locator('.cell-status-item .codicon-notebook-state-success').first().waitFor({ state: 'hidden' });
     await shots('restarted');
   });
 
@@ -111,5 +114,26 @@ export default async function walk(workbench, step) {
     await workbench.notification('This lesson isn’t running');
     await shots('left');
     assert.equal(await workbench.rows('Services', /^web/).count(), 0);
+  });
+
+  await step('an example leaves the lesson, and starts nothing while a port of it is taken', async () => {
+    await createService(workbench, { name: 'holder', settings: { 'Publish ports': '8080:80' } });
+    await workbench.learn('1. Your first service');
+    await workbench.welcome('Services');
+    await workbench.learn('Web app behind a proxy');
+    await workbench.row('Services', /^mine/);
+    await workbench.notification('It needs the port 8080, which your service holder uses');
+    await shots('no-room');
+    assert.equal(await workbench.rows('Services', /^demo/).count(), 0);
+
+    await workbench.notificationButton('It needs the port 8080', 'Start on a New Swarm');
+    await workbench.row('Services', /^demo.*\/13/);
+  });
+
+  await step('the tutorial leaves the lesson too', async () => {
+    await workbench.learn('Lose a worker');
+    await workbench.welcome('Services');
+    await workbench.learn('Tutorial');
+    await workbench.row('Services', /^demo/);
   });
 }

@@ -9,6 +9,7 @@ import { findViolations } from './accessibility.mjs';
 export class SiteTab {
   #browsers = [];
   #server;
+  #commandCount = 0;
 
   static async open({ name, ...options }) {
     const tab = new SiteTab();
@@ -40,6 +41,22 @@ export class SiteTab {
   async type(command, page = this.page) {
     await page.locator('.screen:not([hidden]) textarea').focus();
     await page.keyboard.type(`${command}\n`);
+  }
+
+  /** Runs a command, and returns its output when the next prompt has come. */
+  async run(command) {
+    const end = `end-${++this.#commandCount}`;
+    await this.type(`clear; ${command}; echo ${end.replace('-', "'-'")}`);
+    const screen = this.page.locator('.screen:not([hidden]) .xterm-rows');
+    await screen.filter({ hasText: new RegExp(`${end}\\s*swarm-1 \\S+ \\$`) }).waitFor();
+    return (await screen.innerText()).split(end)[0].trim();
+  }
+
+  /** Sets the simulation's speed in the timeline, and shows the DNS panel again. */
+  async setSpeed(speed) {
+    await this.page.locator('[aria-controls=timeline]').click();
+    await this.page.frameLocator('#timeline').locator('#speed').selectOption(String(speed));
+    await this.page.locator('[aria-controls=dns]').click();
   }
 
   /** Waits until the iframe with the ID `picture` contains a text. */

@@ -33,7 +33,9 @@ export function findObstacle({ objects }: Pick<ClusterModel, 'objects'>, name: s
     if (taken) return t('It needs the port {0}, which your service {1} uses.', taken.PublishedPort ?? 0, Spec.Name);
   }
 
-  const networks = ['default', ...Object.keys(stack.networks ?? {})].map((key) => `${name}_${key}`);
+  const networks = [...planned.values()]
+    .flatMap((service) => Object.keys(service.networks ?? { default: null }))
+    .map((key) => `${name}_${key}`);
   const network = objects.networks
     .values()
     .find(({ Name, Labels }) => networks.includes(Name) && Labels?.[stackLabel] !== name);

@@ -5,7 +5,6 @@ import { findMachine, listCutsOf } from '../../views/model/node-faults';
 import { hostname } from '../../views/model/rows/node-rows';
 import { byName } from '../../views/model/rows/rows';
 import type { App } from '../app';
-import { setting } from '../cluster/settings';
 import type { Command, CommandInput } from '../commands/command';
 import { commandTarget, registerAll } from '../commands/command';
 import { notifyChange } from '../timeline/undo';
@@ -139,7 +138,7 @@ export function registerFaults(app: App): { readonly faults: readonly LabFault[]
     id: 'addFault',
     async run(_app, input) {
       if (input.form) return add(input.form as unknown as LabFaultRequest, false);
-      const store = setting('era') !== '1.12';
+      const store = app.model.era !== '1.12';
       const items = Object.keys(prompts)
         .filter((id) => id !== 'storeDown' || store)
         .map((id) => ({ label: promptTitle(id), id }));

@@ -97,7 +97,8 @@ async function start(app: App, activeLesson: ActiveLesson, input: CommandInput):
   if (problem) throw new Error(t('Line {0} of the lesson can’t be read: {1}', problem.line, problem.message));
   await vscode.window.showNotebookDocument(notebook, { viewColumn: vscode.ViewColumn.One, preview: false });
   await activeLesson.begin(uri, lesson);
-  await vscode.commands.executeCommand('swarmscope.showTopology', { beside: true });
+  // The map draws services and nodes, which the earlier eras lack.
+  if (app.model.era === '1.12') await vscode.commands.executeCommand('swarmscope.showTopology', { beside: true });
   return uri.toString();
 }
 

@@ -124,6 +124,7 @@ class Site {
     });
     this.#views = new ViewHosts({
       shown: this.#context,
+      isInLesson: () => session.isInLesson,
       type: (actionCommand) => this.#type(actionCommand),
       save: (name, type, data) => post({ kind: 'save', name, type, data }),
       share: () => void this.#share().catch(failed),

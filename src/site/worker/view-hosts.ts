@@ -14,6 +14,7 @@ import { commandFor, isSiteAction, joinNetworks, powerChangeOf } from './action-
 
 export interface ViewHostsOptions {
   readonly shown: ViewContext;
+  readonly isInLesson: () => boolean;
   /** Types a command in a terminal. */
   readonly type: (command: ActionCommand) => void;
   readonly save: (name: string, type: string, data: string | Uint8Array) => void;
@@ -75,12 +76,15 @@ export class ViewHosts {
 
   /** Creates the DNS panel's back end. Its fix buttons type their commands into a terminal. */
   #openDns(): DnsHost {
-    const { shown, type } = this.#options;
+    const { shown, type, isInLesson } = this.#options;
     const memory = new Map<string, unknown>();
     const isOpen = () => this.#dnsPort !== undefined;
     return new DnsHost(shown, {
       get visible() {
         return isOpen();
+      },
+      get isInLesson() {
+        return isInLesson();
       },
       readOnly: false,
       opensResolvers: false,

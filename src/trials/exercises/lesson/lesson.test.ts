@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { EngineClient } from '../../../client/engine-client';
 import { openSimulation } from '../../../client/simulation';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
-import { LessonProgress } from './lesson-progress';
+import { firstUnmetExpectation, LessonProgress } from './lesson-progress';
 import { readLesson } from './read-lesson';
 
 const text = `# Two steps
@@ -85,6 +85,44 @@ docker ps
     '11:3: "web" must be a number, or one with >=, <=, > or < before it',
     '16:1: the comment has no end: add "-->"',
   ]);
+});
+
+it('goals about containers, volumes, power and faults hold only while they are true, without swarm mode too', async () => {
+  const goals = [
+    'exists: {volume: notes}',
+    'exists: {volume: note}',
+    'gone: {volume: notes}',
+    'gone: {container: util, image: alpine}',
+    'exists: {network: bridge, container: util}',
+    'node: {swarm-2: off}',
+    'node: {swarm-3: off}',
+    'fault: registry down',
+    'fault: slow node',
+    'fault: none',
+  ];
+  const steps = goals.map((goal) => `## Step\n<!-- do\ntrue\n-->\n<!-- expect\n${goal}\n-->\n`);
+  const { lesson, problems } = readLesson(`# Old\n<!-- cluster\nera: 1.10\n-->\n${steps.join('')}`);
+  expect([problems, lesson.cluster.era]).toEqual([[], '1.10']);
+
+  const simulation = await openSimulation({ config: lesson.cluster, host: nodeTimers, paused: true });
+  const client = new EngineClient(simulation.transportFor('swarm-1'));
+  await client.volumes.create('notes');
+  await client.lab.power('swarm-2', 'off');
+  await client.lab.addFault({ kind: 'registry down' });
+
+  expect(await Promise.all(lesson.steps.map((step) => firstUnmetExpectation(client, step.expectations)))).toEqual([
+    undefined,
+    'there is no volume "note"',
+    'the volume "notes" still exists',
+    undefined,
+    'there is no container "util"',
+    undefined,
+    "swarm-3 isn't off",
+    undefined,
+    'there is no fault "slow node"',
+    'a fault is still active: registry down',
+  ]);
+  await simulation.close();
 });
 
 it("a lesson's steps are marked as done in order, when their expectations are met", async () => {

@@ -231,6 +231,12 @@ function usedBy({ Spec, NetworksAttachments }: Task): string[] {
 }
 
 async function judgeNode({ client }: JudgeTarget, { node, state }: Of<'node'>) {
+  // The power is the machine's, which needs no swarm.
+  if (state === 'off') {
+    const isOff = (await client.lab.nodes()).some(({ Hostname, power }) => Hostname === node && power === 'off');
+    return isOff ? undefined : `${node} isn't off`;
+  }
+
   const { Spec, Status, ManagerStatus } = await client.nodes.inspect(node);
   const states: readonly string[] = [
     Status.State,

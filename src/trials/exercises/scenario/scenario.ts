@@ -137,6 +137,7 @@ export type ObjectKind = (typeof objectKinds)[number];
 
 /** The states, availabilities and roles that a test can expect of a node. */
 export const nodeStates = [
+  'off',
   'ready',
   'down',
   'active',
