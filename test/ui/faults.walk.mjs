@@ -98,7 +98,7 @@ export default async function walk(workbench, step) {
   });
 
   await step('a chaos run with a given seed ends with a report', async () => {
-    await workbench.runCommand('Swarmscope: Run Chaos on a Copy');
+    await workbench.runCommand('Swarmscope: Run Chaos on a Copy…');
     await workbench.pick('duration in simulated time', '10 minutes');
     await workbench.answer('Enter a random seed', '7');
     const report = await workbench.webview('td');

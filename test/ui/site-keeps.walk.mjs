@@ -16,7 +16,7 @@ const changes = [
   (name) => `docker network create ${name}`,
   (name) => `docker service create -d --name ${name} nginx`,
   (name) => `docker pull -q redis && docker tag redis ${name}`,
-  (name) => `docker exec box touch /tmp/${name}`,
+  (name) => `docker exec box touch /home/${name}`,
   (name) => `docker node update --label-add ${name} swarm-2`,
   () => 'docker exec box apk add drill',
   () => 'docker volume prune -af',
@@ -26,7 +26,7 @@ const changes = [
 const describeSwarm = `{ ${[
   'for kind in secret config volume network service; do docker $kind ls -q; done',
   'docker images --format {{.Repository}} | grep -v nginx',
-  'docker exec box sh -c "ls /tmp; which drill"',
+  'docker exec box sh -c "ls /home; which drill"',
   'docker node inspect swarm-2 -f {{.Spec.Labels}}',
 ].join('; ')}; } 2>&1 | sort | md5sum`;
 
