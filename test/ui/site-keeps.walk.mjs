@@ -71,6 +71,7 @@ async function keepSwarm(site, step) {
 
   await step('a shared link leaves a way back, also after a reload, and a good link ends the error', async () => {
     await press('Share…');
+    await page.getByRole('dialog', { name: 'Share This Swarm' }).waitFor();
     const { hash } = new URL(await page.getByLabel('Link to this swarm').inputValue());
     await press('Close');
     await site.run('docker volume create own');
