@@ -226,7 +226,7 @@ async function showPast(workbench, step) {
       await workbench.shot('nobody-to-ask');
       const tab = (text) => workbench.page.locator('.tabs-container .tab', { hasText: text });
       await tab(/Map · PAST/).waitFor();
-      await workbench.learn('Guided Experiments');
+      await workbench.learn('Manual');
       await timeline.locator('#now').click();
       await tab(/^Map$/).waitFor();
     },

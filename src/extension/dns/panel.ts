@@ -33,6 +33,9 @@ export class DnsPanel implements vscode.WebviewViewProvider, vscode.Disposable {
       get readOnly() {
         return app.readOnly;
       },
+      get isInLesson() {
+        return app.session.isInLesson;
+      },
       get opensResolvers() {
         return hasMachine && app.real === undefined;
       },

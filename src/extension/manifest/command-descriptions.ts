@@ -4,7 +4,7 @@ import type { CommandName } from './commands';
 export const commandDescriptions: Readonly<Record<string, Partial<Record<CommandName, string>>>> = {
   'Getting started': {
     startExample: 'Deploys an example stack to the simulated swarm, and opens its file and the map.',
-    learn: 'Lists the tutorial, the lessons, the examples and the experiments.',
+    learn: 'Lists the tutorial, the talk, the lessons and the examples.',
     openManual: 'Opens this manual in the editor. It needs no network.',
     startLesson: 'Opens a lesson, which gets a new simulated swarm.',
     leaveLesson: 'Brings your own swarm back after a lesson.',
@@ -139,7 +139,7 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
   },
   Faults: {
     addFault: 'Lists the faults that you can cause in the simulated swarm.',
-    showExperiments: 'Opens experiments that cause a fault, explain its effects and heal it.',
+    showExperiments: 'Lists the lessons, of which some cause a fault and heal it.',
     runChaos: 'Causes random faults on a copy of the swarm, and reports the outages.',
     cutNode: 'Disconnects a node from the other nodes.',
     slowNode: 'Makes a node slow.',

@@ -30,7 +30,10 @@ const whenStacksRun = 'swarmscope.stacks';
 /** The extension's commands, by their IDs without the prefix `swarmscope.`. */
 export const commands = {
   learn: {
-    title: ['Learn… (Tutorial, Lessons, Examples, Experiments)', '学习…（教程、课程、示例、实验）'],
+    title: [
+      'Learn… (Tutorial, Lessons, Examples, Talk, Docker 1.9, 1.10)',
+      '学习…（教程、课程、示例、演讲、Docker 1.9、1.10）',
+    ],
     icon: 'mortar-board',
   },
   startExample: {

@@ -102,7 +102,9 @@ export function manifest() {
     ]),
     // Lesson cells have their own shell language, so that their long lines wrap.
     languages: [{ id: lessonLanguage, aliases: ['Shell'], configuration: './syntaxes/lesson-language.json' }],
-    configurationDefaults: { [`[${lessonLanguage}]`]: { 'editor.wordWrap': 'on' } },
+    configurationDefaults: {
+      [`[${lessonLanguage}]`]: { 'editor.wordWrap': 'on', 'editor.inlayHints.maximumLength': 0 },
+    },
     grammars: [
       { language: lessonLanguage, scopeName: 'source.shell.lesson', path: './syntaxes/lesson.json' },
       { scopeName: 'swarmscope.templates.injection', path: './syntaxes/templates.json', injectTo: ['source.yaml'] },

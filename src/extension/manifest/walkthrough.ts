@@ -119,8 +119,8 @@ const steps: Readonly<Record<string, Step>> = {
   lesson: {
     title: ['Learn more', '继续学习'],
     description: [
-      'Short lessons explain health checks, quorum and secrets. Examples deploy a larger application, and experiments break the swarm for you.',
-      '简短的课程讲解健康检查、法定人数和机密。示例会部署更大的应用，实验会替您制造故障。',
+      'Short lessons explain health checks, quorum and secrets. Others break the swarm, or go back to Docker 1.9. Examples deploy a larger application.',
+      '简短的课程讲解健康检查、法定人数和机密。另一些课程会制造故障，或回到 Docker 1.9。示例会部署更大的应用。',
     ],
     buttons: [{ label: ['Learn', '学习'], command: 'learn' }],
     alt: ['A lesson whose first two steps are ticked', '前两个步骤已打勾的课程'],

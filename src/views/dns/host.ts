@@ -45,6 +45,8 @@ export interface DnsEnvironment {
   readonly memory: { get(key: string): unknown; update(key: string, value: unknown): unknown };
   /** Set while a real swarm is shown. */
   readonly real?: RealSwarm;
+  /** True while a lesson's swarm is shown. Its answers aren't stored, so the user's own come back afterwards. */
+  readonly isInLesson?: boolean;
   start(): Promise<void>;
   post(message: ToPage): void;
   /**
@@ -76,7 +78,8 @@ export class DnsHost {
   readonly #context: DnsContext;
   readonly #environment: DnsEnvironment;
   readonly #caches = new ClientCaches();
-  #history: readonly Answer[];
+  #history: readonly Answer[] = [];
+  #isOfLesson = false;
   #askers: readonly Asker[] = [];
   /** The container that the panel sends its queries from. */
   #lastAsker: LastAsker | undefined;
@@ -95,7 +98,13 @@ export class DnsHost {
   constructor(context: DnsContext, place: DnsEnvironment) {
     this.#context = context;
     this.#environment = place;
-    this.#history = (place.memory.get(historyKey) as Answer[] | undefined) ?? [];
+    this.#loadHistory();
+  }
+
+  #loadHistory(): void {
+    const { isInLesson = false, memory } = this.#environment;
+    this.#isOfLesson = isInLesson;
+    this.#history = isInLesson ? [] : ((memory.get(historyKey) as Answer[] | undefined) ?? []);
   }
 
   /** Handles a change of the cluster. `path` is the `/lab` request that caused it, if any. */
@@ -116,7 +125,8 @@ export class DnsHost {
       this.#pending = [{ kind: 'fill', from: '', name: '' }];
     }
     void this.#environment.memory.update(askerKey, undefined);
-    void this.#saveHistory(this.#history.filter(({ expectedOn }) => expectedOn !== undefined));
+    if (this.#isOfLesson || this.#environment.isInLesson) this.#loadHistory();
+    else void this.#saveHistory(this.#history.filter(({ expectedOn }) => expectedOn !== undefined));
   }
 
   /** Takes the names and the causes of a new trial. */
@@ -399,7 +409,7 @@ export class DnsHost {
 
   async #saveHistory(history: readonly Answer[]): Promise<void> {
     this.#history = history;
-    await this.#environment.memory.update(historyKey, history);
+    if (!this.#isOfLesson) await this.#environment.memory.update(historyKey, history);
   }
 
   get #answers(): Answer[] {

@@ -86,7 +86,7 @@ interface ShownSwarm {
   readonly file: string | undefined;
   /** The name of the real swarm that this swarm was copied from. */
   readonly copyOf?: string | undefined;
-  readonly session: { readonly guest: boolean };
+  readonly session: { readonly guest: boolean; readonly isInLesson?: boolean };
   readonly model: Pick<ClusterModel, 'clock' | 'connection'>;
 }
 
@@ -108,7 +108,8 @@ export function treeTitleMarks(shown: ShownSwarm): string {
   const marks = listMarks(shown);
   if (real !== undefined) return [t('REAL: {0}', real), ...marks].join(' · ');
 
-  return (file || copyOf ? marks : [...marks, t('Simulated swarm')]).join(' · ');
+  const name = shown.session.isInLesson ? t('Lesson') : t('Simulated swarm');
+  return (file || copyOf ? marks : [...marks, name]).join(' · ');
 }
 
 /** Returns the `hh:mm:ss` of a timestamp. */
