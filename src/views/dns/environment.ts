@@ -12,6 +12,8 @@ export interface DnsEnvironment {
   readonly memory: { get(key: string): unknown; update(key: string, value: unknown): unknown };
   /** Set while a real swarm is shown. */
   readonly real?: RealSwarm;
+  /** True while a lesson's swarm is shown. Its answers aren't stored, so the user's own come back afterwards. */
+  readonly isInLesson?: boolean;
   start(): Promise<void>;
   post(message: ToPage): void;
   /**

@@ -52,7 +52,8 @@ export class DnsHost {
   readonly #context: DnsContext;
   readonly #environment: DnsEnvironment;
   readonly #caches = new ClientCaches();
-  #history: readonly Answer[];
+  #history: readonly Answer[] = [];
+  #isOfLesson = false;
   #askers: readonly Asker[] = [];
   /** The container that the panel sends its queries from. */
   #lastAsker: LastAsker | undefined;
@@ -71,7 +72,13 @@ export class DnsHost {
   constructor(context: DnsContext, place: DnsEnvironment) {
     this.#context = context;
     this.#environment = place;
-    this.#history = (place.memory.get(historyKey) as Answer[] | undefined) ?? [];
+    this.#loadHistory();
+  }
+
+  #loadHistory(): void {
+    const { isInLesson = false, memory } = this.#environment;
+    this.#isOfLesson = isInLesson;
+    this.#history = isInLesson ? [] : ((memory.get(historyKey) as Answer[] | undefined) ?? []);
   }
 
   /** Handles a change of the cluster. `path` is the `/lab` request that caused it, if any. */
@@ -92,7 +99,8 @@ export class DnsHost {
       this.#pending = [{ kind: 'fill', from: '', name: '' }];
     }
     void this.#environment.memory.update(askerKey, undefined);
-    void this.#saveHistory(this.#history.filter(({ expectedOn }) => expectedOn !== undefined));
+    if (this.#isOfLesson || this.#environment.isInLesson) this.#loadHistory();
+    else void this.#saveHistory(this.#history.filter(({ expectedOn }) => expectedOn !== undefined));
   }
 
   /** Takes the names and the causes of a new trial. */
@@ -404,7 +412,7 @@ export class DnsHost {
 
   async #saveHistory(history: readonly Answer[]): Promise<void> {
     this.#history = history;
-    await this.#environment.memory.update(historyKey, history);
+    if (!this.#isOfLesson) await this.#environment.memory.update(historyKey, history);
   }
 
   get #answers(): Answer[] {
