@@ -8,7 +8,7 @@ import { listDefaultedVariables } from '../stack/change/unset-uses';
 import { imageLabel } from '../stack/convert/namespace';
 import { wantedSpec } from '../stack/convert/wanted-spec';
 import type { ResolveImage } from '../stack/deploy/deploy';
-import { withImageOf, withTag } from '../stack/deploy/image';
+import { withTag, withTask } from '../stack/deploy/image';
 import { beforeDeploy } from '../stack/deploy/read';
 import type { Prerequisites } from '../stack/releases/order';
 import { findPrerequisites, inWritingOrder, withServiceOrder } from '../stack/releases/order';
@@ -106,10 +106,11 @@ function convertServices({ loaded }: DeployableStack, stack: string) {
   }
 }
 
-/** Unless the registry is asked, an unchanged image keeps its digest, as with Docker. */
+/** Unless the registry is asked, an unchanged image keeps its digest, but not its platforms, as with Docker. */
 function chooseImage(spec: ServiceSpec, stored: ServiceSpec | undefined, settings: ReleaseSettings): ServiceSpec {
   const written = imageOf(spec.TaskTemplate);
   if (queriesRegistry(settings, written, stored)) return withRegistryAnswer(spec, settings.registry, stored);
+  if (stored?.Labels?.[imageLabel] !== written) return withTag(spec);
 
-  return stored?.Labels?.[imageLabel] === written ? withImageOf(stored.TaskTemplate, spec) : withTag(spec);
+  return withTask(spec, { ContainerSpec: { ...spec.TaskTemplate.ContainerSpec, Image: imageOf(stored.TaskTemplate) } });
 }

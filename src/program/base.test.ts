@@ -148,7 +148,12 @@ describe('plan --base', () => {
       { '.env.example': 'VOLUME=second' },
       /nothing changes/,
     ],
-    ['an ignored file', one(namedVolume, { '.gitignore': '.env' }), { '.env': 'VOLUME=own' }, /nothing changes/],
+    [
+      'an ignored file',
+      one(namedVolume, { '.gitignore': '.env' }),
+      { '.env': 'VOLUME=own' },
+      /can’t show edits of \.env/,
+    ],
     [
       'a new external secret',
       one(web()),

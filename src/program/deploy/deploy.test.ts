@@ -168,6 +168,17 @@ it('an edited secret is rolled out, unless a database would keep its old passwor
   expect((await start('--yes', '-c', 's.yml', 'shop', '--accept', 'first-start-password')).status).toBe(0);
 });
 
+it('without the registry, an unchanged image keeps its digest and its tasks', async () => {
+  const { release, client } = await openSwarm();
+  const listTasks = async () => (await client.tasks.list()).map(({ ID }) => ID).sort();
+  await release({ a: { image: 'nginx:1.27' } }, '--yes');
+  const before = await listTasks();
+
+  const { status, out } = await release({ a: { image: 'nginx:1.27' } }, '--yes', '--resolve-image', 'changed');
+  expect([status, await listTasks()]).toEqual([0, before]);
+  expect(out).not.toMatch(/replaced|Goes down/);
+});
+
 it('the history has each release with what it has changed, and hides values that get passed on', async () => {
   const { release, ask, edit } = await openSwarm();
   const withPin = (PIN: string) => ({ a: { image: 'acme/a:1', environment: { DB_PASSWORD: PIN } } });

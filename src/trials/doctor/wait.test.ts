@@ -210,7 +210,7 @@ describe("waiting for a stack's deployment", () => {
 
   it.each([
     ['passes young tasks at the timeout', false, /is well/],
-    ["doesn't pass them if its last poll failed", true, /isn't well.*the last request failed/s],
+    ["doesn't pass them if its last poll failed", true, /is unknown.*the last request failed/s],
   ])('waitForStack %s', async (_, isLost, pattern) => {
     const swarm = await testSwarm();
     await swarm.create('app', { Labels });
@@ -221,7 +221,7 @@ describe("waiting for a stack's deployment", () => {
     const clock = { now: () => now, sleep: async (time: number) => (now += time) };
     const report = await waitForStack(client, 'shop', { timeout: 1_000, minUptime: 600_000, clock });
     expect(doctorText(report)).toMatch(pattern);
-    expect(report.problems.some(({ level }) => level === 'failure')).toBe(isLost);
+    expect(report.wait?.outcome === 'unread').toBe(isLost);
   });
 
   it('waitForStack offers the rollback although the swarm has pruned the tasks that ran', async () => {
