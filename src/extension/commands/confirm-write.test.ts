@@ -431,7 +431,7 @@ it('a deployment checks all its services before the first write, and names what 
   const rival = labels('services', 'two_b');
   expect(await eventsOf(deployFile('two', pair('1.28')), acceptAfter(rival))).toEqual(stopped);
 
-  onRequest = ({ method }) => method === 'POST' && rival();
+  onRequest = ({ method, path }) => method === 'POST' && path.startsWith('/services') && rival();
   await eventsOf(deployFile('two', pair('1.28')), accept);
   expect(editor.notices.join()).toMatch(
     /meantime: two_b .*labels.turn.* Changes sent: two_a\. Changes not sent: two_b\./,
@@ -439,12 +439,13 @@ it('a deployment checks all its services before the first write, and names what 
   expect([await imageOf('two_a'), await imageOf('two_b')]).toEqual(['nginx:1.28', 'nginx:1.27']);
 });
 
-it('Roll Back of a deployment keeps later changes, to other services and to the same one', async () => {
+it('Roll Back of a deployment restores the whole earlier release, and its dialog shows the later changes that go', async () => {
   await edit('two_b', withImage('nginx:1.29'));
   await labels('services', 'two_a')();
   expect(await eventsOf(editor.revert!, accept)).toEqual(written);
-  expect([await imageOf('two_a'), await imageOf('two_b')]).toEqual(['nginx:1.27', 'nginx:1.29']);
-  expect((await specOf('two_a')).Labels?.turn).toBe(`${turn}`);
+  expect([await imageOf('two_a'), await imageOf('two_b')]).toEqual(['nginx:1.27', 'nginx:1.27']);
+  expect(editor.detail).toContain('two_a loses the setting labels.turn');
+  expect((await specOf('two_a')).Labels?.turn).toBeUndefined();
 });
 
 it("pruning stops at a service that its dialog didn't name", async () => {

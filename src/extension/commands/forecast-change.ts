@@ -11,7 +11,7 @@ import type { JudgedPlan, PlanOptions } from '../../trials/plan/plan';
 import type { Change } from '../../trials/run/prepared/changes';
 import { changesOf } from '../../trials/run/prepared/changes';
 import type { PreparedChange } from '../../trials/run/prepared/prepare';
-import { preparedRequests } from '../../trials/run/prepared/prepare';
+import { preparedRequests, removesRecord } from '../../trials/run/prepared/prepare';
 import { outageTexts } from '../../views/model/connection';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
@@ -51,10 +51,11 @@ export interface Forecasted<T> extends Pick<ForecastFacts, 'changes' | 'forecast
 
 /** Proposes a change whose requests go to the copy as they are. */
 export function requestsProposal<T>(change: PreparedChange<T>, registry?: RegistryAnswers): Proposal<T> {
-  const requests = preparedRequests(change);
+  const steps = change.steps.filter((step) => !removesRecord(step));
+  const requests = preparedRequests({ ...change, steps });
   return {
     change,
-    changes: (cluster) => changesOf(change.steps, cluster),
+    changes: (cluster) => changesOf(steps, cluster),
     forecast: (copy) =>
       trials.run('forecastRequests', { ...copy, requests, registry, host: timers, translations: vscode.l10n.bundle }),
   };

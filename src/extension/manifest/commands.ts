@@ -519,7 +519,7 @@ export const commands = {
   storeDown: {
     title: ['Turn Off the Key-Value Store', '关闭键值存储'],
     icon: 'database',
-    enablement: 'swarmscope.oldEra',
+    enablement: `${whenSimulated} && swarmscope.oldEra`,
     changes: 'swarm',
     palette: false,
   },

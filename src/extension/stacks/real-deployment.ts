@@ -74,10 +74,13 @@ export async function rollBack(app: App, real: RealStack, number: number): Promi
 
   async function prepare(): Promise<StackChange<readonly unknown[]>> {
     const { history, session } = await readRealStack(real);
-    const newest = history.records.at(-1);
-    if (newest?.number !== number) throw new Error(t('The stack {0} has changed since release {1}.', stack, number));
+    // An old button doesn't take back a later release. A change by hand goes, and the forecast shows that.
+    const own = history.records.findLast(({ result }) => result !== 'found');
+    if (own?.number !== number) throw new Error(t('The stack {0} has changed since release {1}.', stack, number));
 
-    const target = findTarget(history, isSound(newest) ? 'previous' : 'before-failure');
+    // The user wants the state before this release, however well it has gone.
+    const records = [...history.records.filter((one) => one.number < number), { ...own, result: 'failed' as const }];
+    const target = findTarget({ ...history, records }, 'before-failure');
     const release = makeRollback(history, target, registryAuth);
     return { ...(await release.prepare(client)), real: { session, release } };
   }

@@ -1,12 +1,10 @@
 import * as vscode from 'vscode';
-import type { ConfigSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { removeStack } from '../../stack';
-import { isReleaseRecord } from '../../stack/releases/labels';
 import type { SentStep } from '../../trials/run/prepared/apply';
 import { applyChange } from '../../trials/run/prepared/apply';
 import type { Step, Write } from '../../trials/run/prepared/prepare';
-import { prepareChange } from '../../trials/run/prepared/prepare';
+import { prepareChange, removesRecord } from '../../trials/run/prepared/prepare';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { throwUnlessComplete } from '../commands/change-texts';
@@ -70,10 +68,7 @@ export async function remove(
 }
 
 function removalWarning(steps: readonly Step[]): string {
-  const records = steps.filter(
-    ({ kind, before }) => kind === 'configs' && isReleaseRecord({ Spec: before?.spec as ConfigSpec }),
-  );
-  const count = (wanted: string) => steps.filter((step) => step.kind === wanted && !records.includes(step)).length;
+  const count = (wanted: string) => steps.filter((step) => step.kind === wanted && !removesRecord(step)).length;
   const objects = t(
     'This removes its services ({0}), networks ({1}), secrets ({2}) and configs ({3}). Volumes stay.',
     count('services'),
@@ -81,7 +76,9 @@ function removalWarning(steps: readonly Step[]): string {
     count('secrets'),
     count('configs'),
   );
-  return records.length > 0 ? `${objects} ${t('Its releases go too, so you can’t roll back afterwards.')}` : objects;
+  return steps.some(removesRecord)
+    ? `${objects} ${t('Its releases go too, so you can’t roll back afterwards.')}`
+    : objects;
 }
 
 async function removeAll(

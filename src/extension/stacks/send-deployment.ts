@@ -12,6 +12,7 @@ import { daemonText, StackError } from '../../stack/deploy/errors';
 import type { ReleaseRecord } from '../../stack/releases/record';
 import type { AppliedChange, ApplyOptions } from '../../trials/run/prepared/apply';
 import { applyChange, describeStep, isWhollySent } from '../../trials/run/prepared/apply';
+import { conflictsOf } from '../../trials/run/prepared/conflicts';
 import type { PreparedChange } from '../../trials/run/prepared/prepare';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
@@ -62,6 +63,10 @@ async function carryOut<T>(
     if (isWhollySent(sent.applied)) await wait(sent);
     return sent.applied;
   }
+
+  // The dialog may have been open for long, and an outdated change doesn't even need a record.
+  const conflicts = await conflictsOf(client, change);
+  if (conflicts.length > 0) return { result: change.result, sent: [], failed: [], unsent: change.steps, conflicts };
 
   let ending: ReturnType<typeof deployRelease> | undefined;
   const shown: Promise<SentChange<T>> = showSending(

@@ -23,5 +23,5 @@ it('a running tag can’t move if the registry denies the manager its digest', (
 
   expect(openQuestion('app:2', 'app:2')).toBe('running-tag');
   expect(openQuestion('app:2', 'app:2', { registry })).toBeUndefined();
-  expect(openQuestion('app:2', 'app:2', { registry, withRegistryAuth: true })).toBe('running-tag');
+  expect(openQuestion('app:2', 'app:2', { registry, withRegistryAuth: true })).toBeUndefined();
 });

@@ -106,9 +106,9 @@ it('links the lines of mounted files that a plan mentions, and nothing else', as
 it("gives the editor's plan its places, and the facts of the repository's Dockerfiles", async () => {
   const files = filesOf('shop', 'stack.yml', 'services: {api: {image: acme/api, build: .}}');
   const disk = memoryDisk({ Dockerfile: 'FROM node:22-alpine\nHEALTHCHECK CMD curl localhost' });
-  const { doubts, places } = await planAndCheck({ ...files, host }, disk);
+  const { judgements, places } = await planAndCheck({ ...files, host }, disk);
 
-  expect(doubts.join()).toContain('no step of Dockerfile installs it');
+  expect(judgements.map(({ problem }) => problem.code)).toContain('missing-program');
   expect(places).toMatchObject({ stack: { file: '/repo/stack.yml', line: 1 }, mounted: [] });
 });
 

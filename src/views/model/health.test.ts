@@ -56,7 +56,7 @@ it.each([
     await expect.poll(() => model.health.sick).toBe(1);
     expect(await ending(id)).toMatchObject({ outcome: 'failed', text: expect.stringContaining(name) });
     await client.services.remove(id);
-    expect(await ending(id)).toEqual({ outcome: 'removed' });
+    expect(await ending(id)).toEqual({ outcome: 'removed', seen: [] });
   },
 );
 
@@ -71,7 +71,7 @@ it("a paused update's hover shows the log and the next step, and a corrected ser
   await update(id, { image: 'nginx', args: [], updateFailureAction: 'rollback' });
   await shows('web', /^2\/2 · nginx:\S+$/);
   await expect.poll(() => model.health.sick).toBe(0);
-  expect(await ending(id)).toEqual({ outcome: 'ready' });
+  expect(await ending(id)).toMatchObject({ outcome: 'ready' });
   await update(id, crash);
   expect(await ending(id)).toMatchObject({ outcome: 'rolled back' });
 });

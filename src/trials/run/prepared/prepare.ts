@@ -1,7 +1,9 @@
 // Computes a change's requests once, so that a forecast and the swarm get the same ones.
-import type { Service } from '../../../api';
+
+import type { ConfigSpec, Service } from '../../../api';
 import { EngineClient } from '../../../client/engine-client';
 import type { TransportRequest, TransportResponse } from '../../../client/transport';
+import { isReleaseRecord } from '../../../stack/releases/labels';
 import type { WriteRequest } from '../forecast/requests';
 import { createdID, subjectOf } from '../forecast/requests';
 import type { StoredObject } from './objects';
@@ -71,5 +73,9 @@ export function stepOf({ method, path, body, headers }: TransportRequest, before
   const action = method === 'DELETE' ? 'remove' : 'update';
   return { request, headers, kind, name: before?.name ?? id, action, before };
 }
+
+/** True if a step removes the record of a release. No copy of a swarm has those. */
+export const removesRecord = ({ kind, action, before }: Step): boolean =>
+  kind === 'configs' && action === 'remove' && isReleaseRecord({ Spec: (before?.spec ?? {}) as ConfigSpec });
 
 export const preparedRequests = ({ steps }: PreparedChange): WriteRequest[] => steps.map(({ request }) => request);

@@ -1,0 +1,228 @@
+import { describe, expect, it, vi } from 'vitest';
+import { removeObjects } from './clean-up';
+import { openSwarm, tagged } from './testing/machine';
+
+const { newStack, client, trial, intercept, dropAt } = await openSwarm();
+
+const pair = (tag: number) => tagged({ a: tag, b: tag });
+const refusal = (status: number, message: string) => ({ status, headers: {}, body: { message } });
+const networks = async () => (await client.networks.list()).map(({ Name }) => Name);
+
+describe('a rollback', () => {
+  it('to the previous release goes one deployment further back each time, and skips failures and repeats', async () => {
+    const stack = newStack();
+    for (const [tag, outcome] of [
+      [1, 'well'],
+      [2, 'sent'],
+      [3, 'failed'],
+      [4, 'well'],
+      [4, 'well'],
+    ] as const) {
+      await stack.deploy(pair(tag), { outcome: outcome === 'sent' ? 'abandoned' : outcome });
+      if (tag === 4) await stack.hotfix('a', 'FIX=1');
+    }
+
+    for (const state of ['a:4, b:4', 'a:4 FIX=1, b:4', 'a:4, b:4', 'a:2, b:2']) {
+      await stack.rollBack('previous');
+      expect(await stack.describe()).toBe(state);
+    }
+    // Rollbacks count among the ten records, so the first release has gone.
+    await expect(stack.rollBack('previous')).rejects.toThrow('no sound release');
+  });
+
+  it('after a new deployment goes back to what that has replaced, and then past the rollback', async () => {
+    const stack = newStack();
+    for (const tag of [1, 2, 3]) await stack.deploy(pair(tag));
+    await stack.rollBack('previous');
+    await stack.deploy(pair(4));
+
+    for (const state of ['a:2, b:2', 'a:1, b:1']) {
+      await stack.rollBack('previous');
+      expect(await stack.describe()).toBe(state);
+    }
+  });
+
+  it('without a target takes back only a failed or unfinished release, and only once', async () => {
+    const stack = newStack();
+    await expect(stack.rollBack('before-failure')).rejects.toThrow('has no stack');
+    await stack.deploy(pair(1));
+    await stack.deploy(pair(2));
+    await expect(stack.rollBack('before-failure')).rejects.toThrow('release 2 of s');
+
+    for (const way of [{ outcome: 'failed' as const }, { client: dropAt(2, false) }]) {
+      await stack.deploy(pair(3), way);
+      await stack.rollBack('before-failure', { outcome: 'failed' });
+      await stack.rollBack('before-failure');
+      expect(await stack.describe()).toBe('a:2, b:2');
+      await expect(stack.rollBack('before-failure')).rejects.toThrow("hasn't failed");
+    }
+
+    await stack.deploy(pair(4), { outcome: 'failed' });
+    await stack.hotfix('a', 'FIX=1');
+    await expect(stack.rollBack('before-failure')).rejects.toThrow('made by another tool');
+  });
+
+  it('of a second try passes the first one, whose result nobody has seen', async () => {
+    const stack = newStack();
+    await stack.deploy(pair(1));
+    await stack.deploy(pair(2), { outcome: 'abandoned' });
+    await stack.deploy(pair(2), { outcome: 'failed' });
+    await stack.rollBack('before-failure');
+    expect(await stack.describe()).toBe('a:1, b:1');
+  });
+
+  it('removes a first release only if that has failed', async () => {
+    const good = newStack();
+    await good.deploy(pair(1));
+    await expect(good.rollBack('previous')).rejects.toThrow('no sound release');
+
+    const bad = newStack();
+    await bad.deploy(pair(1), { client: dropAt(3, false) });
+    expect((await bad.rollBack('previous')).outcome).toBe('unchanged');
+    expect([await bad.describe(), (await networks()).includes(`${bad.name}_default`)]).toEqual(['', false]);
+
+    const failed = newStack();
+    await failed.deploy(pair(1), { outcome: 'failed' });
+    await failed.rollBack('previous');
+    expect(await failed.describe()).toBe('');
+  });
+
+  it('to a number needs a release that is kept, and was sent as a whole', async () => {
+    const stack = newStack();
+    await stack.deploy(pair(1), { outcome: 'failed' });
+    await stack.deploy(pair(2), { client: dropAt(2, false, false) });
+    await stack.deploy(pair(3), { client: dropAt(2, false) });
+    await stack.deploy(pair(4));
+
+    await expect(stack.rollBack(9)).rejects.toThrow('The swarm keeps these: 1, 2, 3, 4');
+    for (const number of [2, 3]) await expect(stack.rollBack(number)).rejects.toThrow('never sent as a whole');
+    await stack.rollBack(1);
+    expect(await stack.describe()).toBe('a:1, b:1');
+  });
+
+  it.each([
+    ['failed', false],
+    ['well', true],
+  ] as const)('removes the new network only of a release that has failed (%s)', async (outcome, stays) => {
+    const stack = newStack();
+    await stack.deploy(pair(1));
+    await stack.deploy({ ...tagged({ a: 2, b: 2 }, { networks: ['back'] }), networks: { back: {} } }, { outcome });
+    await stack.rollBack('previous');
+
+    expect((await networks()).includes(`${stack.name}_back`)).toBe(stays);
+    expect(await networks()).toContain(`${stack.name}_default`);
+    if (!stays) await expect(stack.rollBack(2)).rejects.toThrow(`needs the network ${stack.name}_back, which is gone`);
+  });
+
+  it('names a new network that another stack has joined meanwhile', async () => {
+    const stack = newStack();
+    await stack.deploy(pair(1));
+    await stack.deploy(
+      { ...tagged({ a: 2, b: 2 }, { networks: ['back'] }), networks: { back: {} } },
+      { outcome: 'failed' },
+    );
+    const TaskTemplate = { ContainerSpec: { Image: 'nginx' }, Networks: [{ Target: `${stack.name}_back` }] };
+    await client.services.create({ Name: `guest-${stack.name}`, TaskTemplate });
+    expect((await stack.rollBack('previous')).staying).toMatchObject([{ name: `${stack.name}_back` }]);
+  });
+
+  it.each([
+    ['network is in use by task 1', 2, 2, []],
+    ['network is in use by task 1', Infinity, 29, ['networks']],
+    ['permission denied', 1, 0, ['networks']],
+  ])('waits only for tasks that still hold a new network (%s, %d times)', async (message, times, pauses, staying) => {
+    const { name } = newStack();
+    await client.networks.create({ Name: name, Driver: 'overlay', Labels: { 'com.docker.stack.namespace': name } });
+    let left = times;
+    const through = intercept(({ method }) => (method === 'DELETE' && left-- > 0 ? refusal(400, message) : undefined));
+    const pause = vi.fn(async () => {});
+
+    const stay = await removeObjects(through, name, [{ kind: 'networks', name, release: 1 }], pause);
+    expect([stay.map(({ kind }) => kind), pause.mock.calls.length]).toEqual([staying, pauses]);
+  });
+
+  it('brings a server back whose broken version has completed like a job', async () => {
+    const stack = newStack();
+    const broken = { image: 'alpine', command: 'true', deploy: { restart_policy: { condition: 'on-failure' } } };
+    await stack.deploy({ services: { a: { image: 'acme/a:1' } } });
+    await stack.deploy({ services: { a: broken } }, { outcome: 'failed' });
+
+    await stack.rollBack('before-failure');
+    expect(await stack.describe()).toBe('a:1');
+  });
+
+  it('finds a secret that was created anew, and sends nothing without it', async () => {
+    const stack = newStack();
+    await stack.deploy(
+      { ...tagged({ a: 1 }, { secrets: ['key'] }), secrets: { key: { file: 'key', name: 'rotated' } } },
+      { files: { key: 'one' } },
+    );
+    await stack.deploy(tagged({ a: 2 }));
+    await client.secrets.remove('rotated');
+    await expect(stack.rollBack('previous')).rejects.toThrow('needs the secret rotated, which is gone');
+
+    const { ID } = await client.secrets.create({ Name: 'rotated', Data: btoa('content') });
+    await stack.rollBack('previous');
+    expect(JSON.stringify((await client.services.inspect(`${stack.name}_a`)).Spec)).toContain(ID);
+  });
+
+  const paced = (tag: number, labels = {}) =>
+    tagged(
+      { a: tag },
+      { deploy: { replicas: 0, labels, update_config: { parallelism: 1 }, rollback_config: { parallelism: 5 } } },
+    );
+
+  it('replaces tasks at the pace of rollback_config, and ends with the release’s own spec', async () => {
+    const stack = newStack();
+    const pace = async () => (await client.services.inspect(`${stack.name}_a`)).Spec.UpdateConfig?.Parallelism;
+    const seen: unknown[] = [];
+    async function wait() {
+      seen.push(await pace());
+      return 'well' as const;
+    }
+
+    await stack.deploy(paced(1));
+    for (const next of [paced(2), paced(1, { team: 'red' })]) {
+      await stack.deploy(next);
+      await stack.rollBack('previous', { dialogs: { wait } });
+      seen.push(await pace());
+    }
+    expect(seen).toEqual([5, 1, 1, 1]);
+    expect((await stack.results()).at(-1)).toBe('5 succeeded');
+  });
+
+  it('that dies at that pace is unfinished, and the next one finishes it', async () => {
+    const stack = newStack();
+    for (const tag of [1, 2, 3]) await stack.deploy(paced(tag));
+    let isDead = false;
+    const through = intercept(() => (isDead ? Promise.reject(new Error('killed')) : undefined));
+    async function wait() {
+      isDead = true;
+      return 'well' as const;
+    }
+    await stack.rollBack('previous', { client: through, dialogs: { wait } });
+    expect((await stack.results()).at(-1)).toBe('4 unfinished');
+
+    await stack.rollBack('previous');
+    const { UpdateConfig } = (await client.services.inspect(`${stack.name}_a`)).Spec;
+    expect([await stack.describe(), UpdateConfig?.Parallelism]).toEqual(['a:2', 1]);
+  });
+
+  it('replaces no task for a restart that came later', async () => {
+    const stack = newStack();
+    const file = (team: string) => ({ services: { a: { image: 'acme/a:1', deploy: { labels: { team } } } } });
+    await stack.deploy(file('red'));
+    await stack.deploy(file('blue'));
+    const { ID, Version, Spec } = await client.services.inspect(`${stack.name}_a`);
+    await client.services.update(ID, Version.Index, {
+      ...Spec,
+      TaskTemplate: { ...Spec.TaskTemplate, ForceUpdate: 1 },
+    });
+    await trial.pass(60_000);
+
+    const tasks = async () => (await client.tasks.list({ service: [ID] })).length;
+    const before = await tasks();
+    await stack.rollBack('previous');
+    expect([await tasks(), await stack.results()]).toEqual([before, ['1 succeeded', '2 succeeded', '3 succeeded']]);
+  });
+});
