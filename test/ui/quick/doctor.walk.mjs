@@ -113,7 +113,7 @@ export default async function walk(workbench, step) {
     await step("the editor explains why a real swarm's task is pending", async () => {
       await connect(workbench, socket, 'Read only');
       await workbench.expand('Services', /^search/);
-      await workbench.rowMenu('Services', /search\.1/, 'Why Here, Why Pending?');
+      await workbench.rowMenu('Services', /^Task 1/, 'Why Here, Why Pending?');
       const why = await workbench.webview('#why-search1-is-pending');
       await why.getByText('64GiB wanted').first().waitFor();
       await workbench.shot('why');
