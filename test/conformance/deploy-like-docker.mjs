@@ -1,5 +1,6 @@
 // The law: `swarmscope deploy` sends what Docker's real client sends, or nothing. Each seed makes a random stack and an
-// edit of it, and both programs deploy the two releases, each to its own simulated swarm.
+// edit of it, and both programs deploy the two releases, each to its own simulated swarm. Misleading files and stacks lie
+// around it, and a call that leaves something unstated must send nothing.
 // SEED is the first seed, and COUNT their number. DOCKER names another client. KEEP=1 keeps the files of a failed seed,
 // and VERBOSE=1 shows why a deployment didn't succeed.
 import assert from 'node:assert/strict';
@@ -7,10 +8,13 @@ import { execFile } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { stringify } from 'yaml';
 import { root } from '../../scripts/lib.mjs';
 import { condaProgram } from '../../scripts/test/conda.mjs';
 import { chanceOf, randomReleases } from './lib-random-stacks.mjs';
 import { program, startSwarm } from './lib-recorded-swarm.mjs';
+import { fileOptions, stack, surroundings, writeFiles, wrongVariables } from './lib-surroundings.mjs';
 
 // Debian's client is older, and sorts ports in another way.
 const docker = process.env.DOCKER ?? (await condaProgram('docker-cli', 'bin/docker', 'docker-cli>=29.3'));
@@ -19,26 +23,8 @@ if (!docker) {
   process.exit(1);
 }
 
-const stack = 'shop';
-
 /** The seeds share the program's compiled code, which saves time. */
 const codeCache = path.join(root, 'node_modules/.cache/deploy-like-docker');
-
-/**
- * What lies around a stack. Each function gets the scene and a source of chance before the first release. It may write
- * files, add variables, move the shell to another folder, or run `scene.dockerOnBoth` to fill the swarms.
- */
-const surroundings = {
-  'a link to the project'(scene) {
-    const link = path.join(scene.home, 'current');
-    fs.symlinkSync(scene.project, link);
-    scene.cwd = link;
-  },
-  'a registry login'(scene) {
-    const auths = { 'registry.shop.test:5000': { auth: btoa('pipeline:made-up') } };
-    writeFiles(scene.home, { '.docker/config.json': JSON.stringify({ auths }) });
-  },
-};
 
 /** The options that both programs know. */
 const sharedOptions = [
@@ -50,20 +36,34 @@ const sharedOptions = [
   ['--resolve-image', 'never'],
 ];
 
-const fileOptions = ({ composeFiles }) => composeFiles.flatMap((file) => ['-c', file]);
+const projectFile = 'swarmscope.yml';
 
 /** The ways to tell `deploy` what Docker's command line says. Each function returns the arguments, and may write files. */
 const calls = {
   '--stack': (_scene, release) => ['--stack', stack, ...fileOptions(release)],
   'the name last': (_scene, release) => [...fileOptions(release), stack],
+  'the project file'(scene, { composeFiles }) {
+    writeFiles(scene.project, { [projectFile]: stringify({ stacks: { [stack]: { files: composeFiles } } }) });
+    return [];
+  },
+  'another name than in the project file'(scene, release) {
+    const stacks = { live: { files: release.composeFiles, variables: 'live.env' } };
+    writeFiles(scene.project, { [projectFile]: stringify({ stacks }), 'live.env': wrongVariables(release, 'live') });
+    return [...fileOptions(release), stack];
+  },
 };
 
-function writeFiles(folder, files) {
-  for (const [name, text] of Object.entries(files)) {
-    fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
-    fs.writeFileSync(path.join(folder, name), text);
-  }
-}
+/** Each of these calls leaves the swarm, the name or the files to a guess. */
+const incompleteCalls = {
+  'no name': (host, release) => ['--host', host, ...fileOptions(release)],
+  'no file': (host) => ['--host', host, '--stack', stack],
+  'an empty name': (host, release) => ['--host', host, ...fileOptions(release), ''],
+  'no swarm': (_host, release) => [...fileOptions(release), stack],
+  'only a path': (host, { composeFiles }) => ['--host', host, composeFiles[0]],
+  'an empty file': (host, release) => ['--host', host, ...fileOptions(release), '-c', '', stack],
+  'no name and no file': (host) => ['--host', host],
+  'an empty swarm': (_host, release) => ['--host', '', ...fileOptions(release), stack],
+};
 
 /** A project's folder, a user's home and shell, and two equal swarms. */
 class Scene {
@@ -107,55 +107,85 @@ class Scene {
 
   deploy(args, variables) {
     // Random edits often do harm, such as a volume that goes. They are meant here.
-    const command = [program, 'deploy', '--host', this.ours.host, '--yes', '--fail-on', 'failure', ...args];
+    const command = [program, 'deploy', '--yes', '--fail-on', 'failure', ...args];
     return this.ours.record(() => this.run(process.execPath, command, variables));
   }
 }
 
-/** Deploys a release with both programs. Returns ours' result, and throws if it breaks the law. */
+/** Throws if an incomplete call writes anything, even a record. */
+async function expectRefusal(scene, release, call) {
+  const { host } = scene.ours;
+  fs.rmSync(path.join(scene.project, projectFile), { force: true });
+
+  // A program that falls back on the shell's engine reaches the recorded swarm.
+  const variables = { ...release.variables, DOCKER_HOST: host };
+  const { writes, records, status, output } = await scene.deploy(incompleteCalls[call](host, release), variables);
+  assert.deepEqual([...writes, ...records], []);
+  assert.equal(status, 2, output);
+  assert.match(output, /nothing states|is empty/);
+}
+
+/** Deploys a release with both programs. Returns their results, and throws if ours breaks the law. */
 async function compareRelease(scene, release, { call, options }) {
-  writeFiles(scene.project, release.files);
   const dockerArgs = ['stack', 'deploy', '--detach', ...options, ...fileOptions(release), stack];
-  const ourArgs = [...options, ...calls[call](scene, release)];
+  const ourArgs = ['--host', scene.ours.host, ...options, ...calls[call](scene, release)];
 
   const theirs = await scene.docker(scene.theirs, dockerArgs, release.variables);
   assert.equal(theirs.status, 0, `Docker refuses the stack:\n${theirs.output}`);
 
   const ours = await scene.deploy(ourArgs, release.variables);
   if (ours.writes.length > 0) assert.deepEqual(ours.writes, theirs.writes);
-  else {
-    assert.notEqual(ours.status, 0, `deploy sent nothing, and reported success:\n${ours.output}`);
-    // The next release needs equal swarms.
-    await scene.docker(scene.ours, dockerArgs, release.variables);
-  }
-  return ours;
+  else if (ours.status === 0)
+    assert.deepEqual(theirs.specs.after, theirs.specs.before, `deploy left out a change:\n${ours.output}`);
+  // The next release needs equal swarms.
+  else await scene.docker(scene.ours, dockerArgs, release.variables);
+
+  return { ours, theirs };
 }
 
-const counts = { passed: 0, failed: 0, sent: 0 };
+const counts = { passed: 0, failed: 0, changing: 0, sent: 0 };
+
+function pass(line) {
+  counts.passed++;
+  console.log(`ok     ${line}`);
+}
+
+/** Neighbouring seeds get different keys, so a few seeds cover many. */
+const keyInTurn = (object, turn) => Object.keys(object).at(turn % Object.keys(object).length);
 
 async function trySeed(seed) {
   const chance = chanceOf(`scene ${seed}`);
-  const around = Object.keys(surroundings).filter(() => chance.happens(40));
-  const way = { call: chance.pick(Object.keys(calls)), options: chance.pick(sharedOptions) };
+  const around = Object.keys(surroundings).filter(() => chance.happens(60));
+  const way = { call: keyInTurn(calls, seed), options: chance.pick(sharedOptions) };
+  const releases = randomReleases(seed);
+  const incomplete = { call: keyInTurn(incompleteCalls, seed - 1), before: chance.pick(releases) };
   const scene = new Scene();
 
-  let title = `seed ${seed} (${[way.call, ...way.options, ...around].join(', ')})`;
-  const seedTitle = title;
+  let title = `seed ${seed}`;
   try {
     await scene.start();
-    for (const name of around) await surroundings[name](scene, chance);
+    for (const name of around) await surroundings[name](scene, releases[0], chance);
 
-    for (const release of randomReleases(seed)) {
-      title = `${seedTitle}, ${release.title}`;
-      const { writes, status, output } = await compareRelease(scene, release, way);
-      counts.passed++;
-      if (writes.length > 0) counts.sent++;
-      console.log(`ok     ${title}: ${writes.length} requests, status ${status}`);
-      if (status !== 0 && process.env.VERBOSE) console.log(output);
+    for (const release of releases) {
+      writeFiles(scene.project, release.files);
+      if (release === incomplete.before) {
+        title = `seed ${seed}, a call with ${incomplete.call}`;
+        await expectRefusal(scene, release, incomplete.call);
+        pass(`${title}: no request`);
+      }
+
+      title = `seed ${seed}, ${release.title} (${[way.call, ...way.options].join(' ')})`;
+      const { ours, theirs } = await compareRelease(scene, release, way);
+      if (!isDeepStrictEqual(theirs.specs.after, theirs.specs.before)) {
+        counts.changing++;
+        if (ours.writes.length > 0) counts.sent++;
+      }
+      pass(`${title}: ${ours.writes.length} requests, status ${ours.status}`);
+      if (ours.status !== 0 && process.env.VERBOSE) console.log(ours.output);
     }
   } catch (error) {
     counts.failed++;
-    console.log(`FAILED ${title}\n${error.message}`);
+    console.log(`FAILED ${title}\nAround the stack: ${around.join(', ')}\n${error.message}`);
     if (process.env.KEEP) return console.log(`Its files are in ${scene.project}`);
   } finally {
     await scene.stop();
@@ -173,9 +203,9 @@ async function lane() {
 await Promise.all(Array.from({ length: 4 }, lane));
 
 // A program that never sends would keep the law too.
-const mostlySends = counts.sent > counts.passed / 2;
+const mostlySends = counts.sent > counts.changing / 2;
 console.log(
-  `${mostlySends ? 'ok    ' : 'FAILED'} deploy sent ${counts.sent} of the ${counts.passed} releases that passed`,
+  `${mostlySends ? 'ok    ' : 'FAILED'} deploy sent ${counts.sent} of the ${counts.changing} releases that change a spec`,
 );
 counts[mostlySends ? 'passed' : 'failed']++;
 

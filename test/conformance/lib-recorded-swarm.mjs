@@ -7,6 +7,7 @@ import { root } from '../../scripts/lib.mjs';
 
 export const program = `${root}/dist/swarmscope.js`;
 
+const recordLabel = 'swarmscope.release';
 const versionPrefix = /^\/v[\d.]+/;
 
 /** Starts a swarm with one node, which has the folder `files`. Its sockets' paths begin with `prefix`. */
@@ -36,23 +37,44 @@ export async function startSwarm(prefix, files) {
   await once(recorder.listen(`${prefix}.sock`), 'listening');
 
   const names = new Map();
-  async function learnNames() {
-    for (const kind of ['services', 'secrets', 'configs']) {
+  const recordIds = new Set();
+
+  /** Returns the specs of all objects but the records of releases, by their kinds and names. */
+  async function readSpecs() {
+    const specs = {};
+    for (const kind of ['networks', 'services', 'secrets', 'configs']) {
       const [answer] = await once(http.get({ socketPath, path: `/${kind}` }), 'response');
-      for (const { ID, Spec } of await json(answer)) names.set(ID, `(ID of ${Spec.Name})`);
+      for (const { ID, Name, Scope, Spec } of await json(answer)) {
+        if (Spec) names.set(ID, `(ID of ${Spec.Name})`);
+
+        if (Spec?.Labels?.[recordLabel]) recordIds.add(ID);
+        else if (Spec) specs[`${kind}/${Spec.Name}`] = JSON.parse(JSON.stringify(Spec), withoutZeros);
+        else if (Scope === 'swarm') specs[`${kind}/${Name}`] = {};
+      }
     }
+    return specs;
+  }
+
+  function isOfRecord({ route, body }) {
+    const [, kind, id] = route.split('/');
+    return kind === 'configs' && (recordIds.has(id) || (id === 'create' && JSON.parse(body).Labels?.[recordLabel]));
   }
 
   return {
     host: `unix://${prefix}.sock`,
 
-    /** Runs `act`, and returns its result with the `writes` that it caused, in a form that two swarms have in common. */
+    /**
+     * Runs `act`, and returns its result with the `specs` before and after it, and the `writes` that it caused, in a form
+     * that two swarms have in common. The writes to records of releases are in `records` instead.
+     */
     async record(act) {
-      await learnNames();
+      const before = await readSpecs();
       writes.length = 0;
       const result = await act();
-      await learnNames();
-      return { ...result, writes: comparableWrites(writes, names) };
+      const specs = { before, after: await readSpecs() };
+
+      const { records = [], others = [] } = Object.groupBy(writes, (one) => (isOfRecord(one) ? 'records' : 'others'));
+      return { ...result, specs, writes: comparableWrites(others, names), records: comparableWrites(records, names) };
     },
 
     async stop() {
