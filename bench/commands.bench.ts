@@ -50,6 +50,9 @@ async function measureCommands(shops: number): Promise<Map<string, number>> {
     script.push(`docker stack deploy -d -c ${name}/stack.yml ${name}`);
   }
 
+  const stacks = ['front', ...names].map((name) => `  ${name}: ${name}/stack.yml\n`);
+  fs.writeFileSync(path.join(folder, 'swarmscope.yml'), `stacks:\n${stacks.join('')}`);
+
   const socket = path.join(scratch, `${shops}.sock`);
   const host = ['--host', `unix://${socket}`];
   const server = start(folder, 'serve', ...host, '--speed', '20');

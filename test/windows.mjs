@@ -178,14 +178,14 @@ const tests = {
       expectRun(['sh', ...host, '-c', 'docker volume ls'], /later/),
     );
   },
-  'deploy saves the earlier state, and takes a change back': () =>
+  'deploy records its releases, and takes a change back': () =>
     served('tcp://127.0.0.1:0', async (host) => {
       const options = [...host, '--yes', '--min-uptime', '1s', '--stack', 'blog'];
       for (const tag of ['1.27', '1.28']) {
         fs.writeFileSync(at('blog.yml'), `services:\r\n  web: {image: "nginx:${tag}"}\r\n`);
         await expectRun(['deploy', ...options, at('blog.yml')], /blog is well/);
       }
-      await expectRun(['deploy', '--rollback', ...options], /blog is well/);
+      await expectRun(['deploy', '--rollback', '--to', 'previous', ...options], /blog is well/);
       await expectRun(['export', ...host, 'blog'], /nginx:1\.27/);
     }),
   async "the checkout's scripts can start an npm package's program"() {
