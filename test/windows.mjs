@@ -187,6 +187,7 @@ const tests = {
       }
       await expectRun(['deploy', '--rollback', '--to', 'previous', ...options], /blog is well/);
       await expectRun(['export', ...host, 'blog'], /nginx:1\.27/);
+      await expectRun(['history', ...host, '--stack', 'blog'], /^Release 3 .*rollback to 1, running/);
     }),
   async "the checkout's scripts can start an npm package's program"() {
     const { ended, output } = start(process.execPath, [bin('mocha'), '--version']);
