@@ -1,5 +1,7 @@
-// `swarmscope deploy` takes back a change of two services whose site fails, on real engines.
+// `swarmscope deploy` takes back a change of two services whose site fails, and another machine's release, on real engines.
 import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import path from 'node:path';
 import { until } from '../ui/until.mjs';
 import { tryRun } from './lib/machine.mjs';
 import { curlOutside } from './lib/proxy-images.mjs';
@@ -39,8 +41,15 @@ function stackText(tag, asked, offered, more) {
 export default async function test(swarm, step) {
   const url = `http://${swarm.nodes[0].address}:8080/`;
   const visit = async () => (await tryRun([...curlOutside(swarm), '--silent', '--max-time', '4', url])).out.trim();
-  const deploy = (...args) => swarm.swarmscopeOutside('deploy', '--yes', '--min-uptime', '3s', '--url', url, ...args);
-  const release = (text, ...args) => deploy('--stack', 'shop', swarm.write('shop.yml', text), ...args);
+
+  /** The machines share nothing but the swarm. */
+  function deploy(machine, ...args) {
+    const HOME = path.join(swarm.folder, machine);
+    fs.mkdirSync(HOME, { recursive: true });
+    const variables = { HOME, XDG_STATE_HOME: path.join(HOME, 'state'), XDG_CACHE_HOME: path.join(HOME, 'cache') };
+    return swarm.swarmscopeOutsideWith(variables, 'deploy', '--yes', '--min-uptime', '3s', '--url', url, ...args);
+  }
+  const release = (text, ...args) => deploy('pipeline', '--stack', 'shop', swarm.write('shop.yml', text), ...args);
 
   async function readSpecs() {
     const ids = (await swarm.docker('service', 'ls', '--quiet')).trim().split('\n');
@@ -70,11 +79,22 @@ export default async function test(swarm, step) {
     await until(async () => !(await swarm.docker('network', 'ls')).includes('shop_jobs'), 'the new network to go');
   });
 
-  await step('--rollback takes back a release that works', async () => {
+  await step('a bare --rollback leaves a release that works', async () => {
     const good = await release(stackText(2, 'v2', 'v2'));
     assert.equal(good.status, 0, good.out + good.err);
+    const second = await readSpecs();
+    assert.notDeepEqual(second, first);
 
-    const { status, out, err } = await deploy('--rollback', '--stack', 'shop');
+    const { status, out, err } = await deploy('pipeline', '--rollback', '--stack', 'shop');
+    assert.equal(status, 1, out + err);
+    assert.match(err, /--to previous/);
+    assert.deepEqual(await readSpecs(), second);
+  });
+
+  await step('another machine takes that release back, without its files', async () => {
+    for (const name of ['shop.yml', 'page', 'pipeline']) fs.rmSync(path.join(swarm.folder, name), { recursive: true });
+
+    const { status, out, err } = await deploy('laptop', '--rollback', '--to', 'previous', '--stack', 'shop');
     assert.equal(status, 0, out + err);
     assert.deepEqual(await readSpecs(), first);
     assert.equal(await visit(), 'ok');

@@ -111,11 +111,14 @@ export class RealSwarm {
 
   /** Runs such a command in the hub's network, the only one that has the nodes' addresses. */
   swarmscopeOutside(command, ...args) {
+    return this.swarmscopeOutsideWith({}, command, ...args);
+  }
+
+  /** Does the same with these variables in the environment. */
+  swarmscopeOutsideWith(variables, command, ...args) {
     const inHub = ['nsenter', `--target=${this.hub.pid}`, '--net'];
-    return tryRun(
-      [...inHub, ...swarmscope, command, '--host', this.host, ...asOnTerminal(command, args)],
-      this.processOptions,
-    );
+    const options = { ...this.processOptions, env: { ...this.processOptions.env, ...variables } };
+    return tryRun([...inHub, ...swarmscope, command, '--host', this.host, ...asOnTerminal(command, args)], options);
   }
 
   /** Writes a file into the folder in which the commands run, and returns its path. */
