@@ -2,6 +2,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { TransportRequest } from '../client/transport';
 import { readRecords } from '../stack/releases/record';
+import { removeObjects } from './clean-up';
 import { openSwarm, tagged } from './testing/machine';
 
 const { newStack, client, trial, carryOut, intercept, dropAt } = await openSwarm();
@@ -136,6 +137,17 @@ describe('an unchanged stack', () => {
     expect(await deployAgain(file, {}, { env: { TAG: '1' } })).toEqual({ ...idle, writes: true, record: 2 });
   });
 
+  it('is replaced if another client rolls a service back meanwhile', async () => {
+    const stack = newStack();
+    await stack.deploy(pair(1));
+    async function onSent() {
+      for (const fix of ['FIX=1', 'FIX=2']) await stack.hotfix('a', fix);
+      const { ID, Version, Spec } = await client.services.inspect(`${stack.name}_a`);
+      await client.services.update(ID, Version.Index, Spec, { rollback: 'previous' });
+    }
+    expect((await stack.deploy(pair(1), { loginOf: () => 'e30=', dialogs: { onSent } })).outcome).toBe('replaced');
+  });
+
   it('is no longer unchanged with another label of a config', async () => {
     const stack = newStack();
     const file = (team: string) => single({}, { configs: { page: { file: 'page', labels: { team } } } });
@@ -153,9 +165,10 @@ describe('two runs', () => {
     await expect(carryOut(late, {})).rejects.toThrow('another run has begun');
 
     let other: Promise<unknown> | undefined;
-    const through = intercept(
-      async ({ path }) => void (path === '/configs/create' && (await (other ??= stack.deploy(pair(4))))),
-    );
+    const through = intercept(async ({ path }) => {
+      if (path === '/configs/create') other ??= stack.deploy(pair(4));
+      await other;
+    });
     await expect(stack.deploy(pair(5), { client: through })).rejects.toMatchObject({ name: 'OutdatedPlan' });
     expect(await stack.describe()).toBe('a:4, b:4');
   });
@@ -238,7 +251,10 @@ it.each([
   const through = intercept(({ path }) =>
     path.startsWith('/services?') && left-- > 0 ? refusal(500, message) : undefined,
   );
-  const wait = async () => ((left = times), 'well' as const);
+  async function wait() {
+    left = times;
+    return 'well' as const;
+  }
   expect((await stack.deploy(pair(1), { client: through, dialogs: { wait } })).outcome).toBe(outcome);
 });
 
@@ -445,6 +461,11 @@ describe('a rollback', () => {
     await bad.deploy(pair(1), { client: dropAt(3, false) });
     expect((await bad.rollBack('previous')).outcome).toBe('unchanged');
     expect([await bad.describe(), (await networks()).includes(`${bad.name}_default`)]).toEqual(['', false]);
+
+    const failed = newStack();
+    await failed.deploy(pair(1), { outcome: 'failed' });
+    await failed.rollBack('previous');
+    expect(await failed.describe()).toBe('');
   });
 
   it('to a number needs a release that is kept, and was sent as a whole', async () => {
@@ -486,6 +507,31 @@ describe('a rollback', () => {
     expect((await stack.rollBack('previous')).staying).toMatchObject([{ name: `${stack.name}_back` }]);
   });
 
+  it.each([
+    ['network is in use by task 1', 2, 2, []],
+    ['network is in use by task 1', Infinity, 29, ['networks']],
+    ['permission denied', 1, 0, ['networks']],
+  ])('waits only for tasks that still hold a new network (%s, %d times)', async (message, times, pauses, staying) => {
+    const { name } = newStack();
+    await client.networks.create({ Name: name, Driver: 'overlay', Labels: { 'com.docker.stack.namespace': name } });
+    let left = times;
+    const through = intercept(({ method }) => (method === 'DELETE' && left-- > 0 ? refusal(400, message) : undefined));
+    const pause = vi.fn(async () => {});
+
+    const stay = await removeObjects(through, name, [{ kind: 'networks', name, release: 1 }], pause);
+    expect([stay.map(({ kind }) => kind), pause.mock.calls.length]).toEqual([staying, pauses]);
+  });
+
+  it('brings a server back whose broken version has completed like a job', async () => {
+    const stack = newStack();
+    const broken = { image: 'alpine', command: 'true', deploy: { restart_policy: { condition: 'on-failure' } } };
+    await stack.deploy({ services: { a: { image: 'acme/a:1' } } });
+    await stack.deploy({ services: { a: broken } }, { outcome: 'failed' });
+
+    await stack.rollBack('before-failure');
+    expect(await stack.describe()).toBe('a:1');
+  });
+
   it('finds a secret that was created anew, and sends nothing without it', async () => {
     const stack = newStack();
     await stack.deploy(
@@ -511,7 +557,10 @@ describe('a rollback', () => {
     const stack = newStack();
     const pace = async () => (await client.services.inspect(`${stack.name}_a`)).Spec.UpdateConfig?.Parallelism;
     const seen: unknown[] = [];
-    const wait = async () => (seen.push(await pace()), 'well' as const);
+    async function wait() {
+      seen.push(await pace());
+      return 'well' as const;
+    }
 
     await stack.deploy(paced(1));
     for (const next of [paced(2), paced(1, { team: 'red' })]) {
@@ -528,7 +577,11 @@ describe('a rollback', () => {
     for (const tag of [1, 2, 3]) await stack.deploy(paced(tag));
     let isDead = false;
     const through = intercept(() => (isDead ? Promise.reject(new Error('killed')) : undefined));
-    await stack.rollBack('previous', { client: through, dialogs: { wait: async () => ((isDead = true), 'well') } });
+    async function wait() {
+      isDead = true;
+      return 'well' as const;
+    }
+    await stack.rollBack('previous', { client: through, dialogs: { wait } });
     expect((await stack.results()).at(-1)).toBe('4 unfinished');
 
     await stack.rollBack('previous');

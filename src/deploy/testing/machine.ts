@@ -46,7 +46,7 @@ export async function openSwarm() {
   async function carryOut(release: Release, way: Way) {
     const through = way.client ?? client;
     const session = { client: through, clock, sender: 'ann@laptop', ...way.session };
-    const wait = async () => (await trial.pass(60_000), way.outcome ?? 'well');
+    const wait = () => trial.pass(60_000).then(() => way.outcome ?? 'well');
     return deployRelease(session, release, await release.prepare(through), { wait, ...way.dialogs });
   }
 
@@ -126,7 +126,7 @@ export async function openSwarm() {
 }
 
 /** Returns a stack file whose services have these tags, and no tasks. */
-export const tagged = (tags: Readonly<Record<string, number>>, more: object = {}) => ({
+export const tagged = (tags: Readonly<Record<string, number | undefined>>, more: object = {}) => ({
   services: Object.fromEntries(
     Object.entries(tags).map(([name, tag]) => [
       name,

@@ -5,14 +5,11 @@ import { findMachine, listCutsOf } from '../../views/model/node-faults';
 import { hostname } from '../../views/model/rows/node-rows';
 import { byName } from '../../views/model/rows/rows';
 import type { App } from '../app';
-import { setting } from '../cluster/settings';
 import type { Command, CommandInput } from '../commands/command';
 import { commandTarget, registerAll } from '../commands/command';
-import { notifyChange } from '../timeline/undo';
-import { oneTab } from '../ui/one-tab';
+import { endCommand } from '../ui/ending';
 import { chaosCommand } from './chaos';
 import { FaultList } from './fault-list';
-import { ExperimentsPanel } from './panel';
 import { askContainer, askImage, askNumber, askPlane, askSide } from './questions';
 
 /** Prompts for a fault's missing parameters and returns its request, or undefined if the user cancels. */
@@ -126,7 +123,12 @@ export function registerFaults(app: App): { readonly faults: readonly LabFault[]
     const { label, detail } = list.text(fault);
     const message = detail ? `${label}: ${detail}` : label;
     const isReplaced = fault.kind === 'crash' && ofTask;
-    notifyChange(app, isReplaced ? t('{0}. The swarm replaces the task with a new one', label) : message);
+    // A crash is over at once, so the list never has it.
+    const isLasting = list.faults.some(({ id }) => id === fault.id);
+    endCommand(app, {
+      text: isReplaced ? t('{0}. The swarm replaces the task with a new one', label) : message,
+      isTrue: async ({ lab }) => !isLasting || (await lab.faults()).some(({ id }) => id === fault.id),
+    });
     return fault;
   };
   const commands: Command[] = Object.entries(prompts).map(([id, { kind, ask }]) => ({
@@ -141,7 +143,7 @@ export function registerFaults(app: App): { readonly faults: readonly LabFault[]
     id: 'addFault',
     async run(_app, input) {
       if (input.form) return add(input.form as unknown as LabFaultRequest, false);
-      const store = setting('era') !== '1.12';
+      const store = app.model.era !== '1.12';
       const items = Object.keys(prompts)
         .filter((id) => id !== 'storeDown' || store)
         .map((id) => ({ label: promptTitle(id), id }));
@@ -179,17 +181,6 @@ export function registerFaults(app: App): { readonly faults: readonly LabFault[]
       for (const { id } of faults) await lab.removeFault(id);
       await list.read();
       return faults.map(({ id }) => id);
-    },
-  });
-  const tab = oneTab(app, ExperimentsPanel.viewType, t('Guided Experiments'), (panel) => {
-    return new ExperimentsPanel(app, panel);
-  });
-  commands.push({
-    id: 'showExperiments',
-    async run() {
-      if (app.real !== undefined)
-        throw new Error(t('The editor is connected to a real swarm. Return to the simulation first.'));
-      tab.show();
     },
   });
   commands.push(chaosCommand(app));

@@ -4,7 +4,7 @@ import type { CommandName } from './commands';
 export const commandDescriptions: Readonly<Record<string, Partial<Record<CommandName, string>>>> = {
   'Getting started': {
     startExample: 'Deploys an example stack to the simulated swarm, and opens its file and the map.',
-    learn: 'Lists the tutorial, the lessons, the examples and the experiments.',
+    learn: 'Lists the tutorial, the talk, the lessons and the examples.',
     openManual: 'Opens this manual in the editor. It needs no network.',
     startLesson: 'Opens a lesson, which gets a new simulated swarm.',
     leaveLesson: 'Brings your own swarm back after a lesson.',
@@ -22,7 +22,7 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
     addMissingVariable: 'Adds the variable without which a service’s image doesn’t start, such as a password.',
     showRollout: 'Previews a rolling update task by task, or shows one that is running or has finished.',
     restartService: 'Replaces all tasks of a service, as `docker service update --force` does.',
-    rebalanceTasks: 'Restarts the services whose tasks are spread unevenly, as after a node has come back.',
+    rebalanceTasks: 'Restarts as many services as it takes to spread the tasks evenly, as after a node has come back.',
     rollbackService: 'Returns a service to the settings that it had before its last update.',
     removeService: 'Removes a service and its tasks.',
     showService:
@@ -72,6 +72,7 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
   },
   'Secrets, configs and volumes': {
     createSecret: 'Creates a secret.',
+    addSecretToService: 'Gives a secret to a service, which finds it in `/run/secrets`.',
     rotateSecret: 'Creates a new version of a secret, and updates the services that use it.',
     removeSecret: 'Removes a secret that no service uses.',
     createConfig: 'Creates a config.',
@@ -139,7 +140,7 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
   },
   Faults: {
     addFault: 'Lists the faults that you can cause in the simulated swarm.',
-    showExperiments: 'Opens experiments that cause a fault, explain its effects and heal it.',
+    showExperiments: 'Lists the lessons, of which some cause a fault and heal it.',
     runChaos: 'Causes random faults on a copy of the swarm, and reports the outages.',
     cutNode: 'Disconnects a node from the other nodes.',
     slowNode: 'Makes a node slow.',

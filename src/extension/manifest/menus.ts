@@ -109,6 +109,7 @@ const data: readonly (Entry & ObjectEntry)[] = [
         { command: 'createSecret', row: / secrets /, group },
         { command: 'createConfig', row: / configs /, group },
         { command: 'createVolume', row: / volumes /, group },
+        { command: 'addSecretToService', row: / secret /, group },
         { command: 'rotateSecret', row: / secret /, group },
         { command: 'rotateConfig', row: / config /, group },
         { command: 'showConfig', row: / config /, group },
@@ -124,6 +125,7 @@ const topology = "webviewId == 'swarmscope.topology'";
 const mainTrees = 'view =~ /^swarmscope\\.(nodes|services|networks)$/';
 const nodes = 'view == swarmscope.nodes';
 const services = 'view == swarmscope.services';
+const swarmMode = '!swarmscope.oldEra';
 const stackTrees = 'view =~ /^swarmscope\\.(services|stacks)$/';
 const stackRow = `${stackTrees} && viewItem =~ / stack /`;
 const stackEditor = 'swarmscope.stackFile && resourceLangId =~ /^(yaml|dockercompose)$/';
@@ -139,9 +141,9 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'backToNow', when: `${mainTrees} && swarmscope.time == past`, group: 'navigation@0' },
     { command: 'showTimeline', when: `${nodes} && ${whenSimulated}`, group: '1_time@3' },
     { command: 'showConnections', when: services, group: 'navigation@0' },
-    { command: 'createService', when: services, group: 'navigation@1' },
+    { command: 'createService', when: `${services} && ${swarmMode}`, group: 'navigation@1' },
     { command: 'askDns', when: 'view =~ /^swarmscope\\.(services|networks)$/', group: 'navigation@2' },
-    { command: 'diagnose', when: services, group: 'navigation@3' },
+    { command: 'diagnose', when: `${services} && ${swarmMode}`, group: 'navigation@3' },
     { command: 'filterServices', when: `${services} && !swarmscope.servicesFiltered`, group: 'navigation@4' },
     { command: 'clearServiceFilter', when: `${services} && swarmscope.servicesFiltered`, group: 'navigation@4' },
     { command: 'goToService', when: services, group: '1_find@1' },
@@ -159,12 +161,13 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'showEvents', when: trees, group: '8_refresh@0' },
     ...(['createSecret', 'createConfig', 'createVolume'] as const).map((command, index) => ({
       command,
-      when: 'view == swarmscope.data',
+      when: `view == swarmscope.data${command === 'createVolume' ? '' : ` && ${swarmMode}`}`,
       group: `1_create@${index}`,
     })),
     { command: 'refresh', when: trees, group: '8_refresh@1' },
     { command: 'learn', when: trees, group: 'z_help@0' },
     { command: 'openManual', when: trees, group: 'z_help@1' },
+    { command: 'openSettings', when: trees, group: 'z_help@2' },
     { command: 'terminalActions', when: `${nodes} && ${whenSimulated} && ${whenDesktop}`, group: '5_terminal@1' },
     { command: 'connectReal', when: `${nodes} && ${whenDesktop}`, group: '7_real@1' },
     { command: 'openTwin', when: `${nodes} && swarmscope.real`, group: '7_real@2' },
@@ -172,8 +175,8 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'healAll', when: 'view == swarmscope.faults', group: 'navigation@1' },
     { command: 'addFault', when: 'view == swarmscope.faults', group: 'navigation@2' },
     { command: 'addFault', when: `${nodes} && ${whenSimulated}`, group: '6_break@1' },
-    { command: 'runChaos', when: nodes, group: '6_break@3' },
-    { command: 'compareNodes', when: `${nodes} && ${whenSimulated}`, group: '6_break@4' },
+    { command: 'runChaos', when: `${nodes} && ${swarmMode}`, group: '6_break@3' },
+    { command: 'compareNodes', when: `${nodes} && ${whenSimulated} && ${swarmMode}`, group: '6_break@4' },
   ],
   'view/item/context': [
     ...objectMenu(trees, [...objects, ...data]).map(limitToOneRow),
@@ -231,6 +234,7 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
   'swarmscope.stackFile': [
     { command: 'chooseVariables', group: '1_file@1' },
     { command: 'readImages', group: '1_file@2' },
+    { command: 'choosePlanCluster', group: '1_file@2' },
     { command: 'nameStack', group: '1_file@3' },
     { command: 'ignoreStackFile', group: '1_file@4' },
   ],

@@ -429,12 +429,12 @@ it.each([runHere, deploy])('Run and Deploy read a converted stack’s env file a
   expect([editor.form, Spec.TaskTemplate.ContainerSpec?.Env]).toEqual([undefined, [`WORD=${command.name} it`]]);
 });
 
-it('on a real swarm, Deploy saves the state, waits for a late crash, and its Revert restores the stack', async () => {
+it('on a real swarm, Deploy saves the state, waits for a late crash, and its Roll Back restores the stack', async () => {
   await app.client.lab.setClock({ paused: false });
   const statuses = async () => readRecords(await app.client.configs.list(), 'slow').map(({ result }) => result);
   const release = async (more: string) => {
     editor.files.set('/here/slow.yml', `services: {web: {image: "nginx:1.27"${more}}}`);
-    editor.answers = ['Deploy', 'Revert'];
+    editor.answers = ['Deploy', 'Roll Back'];
     await deploy(on('prod'), documents, { ...byHand, file: vscode.Uri.file('/here/slow.yml'), stack: 'slow' });
   };
 
@@ -443,13 +443,33 @@ it('on a real swarm, Deploy saves the state, waits for a late crash, and its Rev
   const { Spec } = await app.client.services.inspect('slow_web');
 
   editor.told.length = 0;
-  editor.press = 'Revert…';
+  editor.press = 'Roll Back…';
   editor.pressIn = 'slow_web';
   await release(', command: [sh, -c, "sleep 20; exit 3"]');
   await expect.poll(statuses).toEqual(['succeeded', 'failed', 'succeeded']);
   expect(editor.told.join()).not.toContain('slow is deployed');
   expect(editor.told.join()).toContain('The deployment of slow has failed. slow_web');
   expect((await app.client.services.inspect('slow_web')).Spec).toEqual(Spec);
+});
+
+it('a converted stack isn’t asked for the variables that it defines, and its removal names its releases', async () => {
+  const { remove } = await import('./remove');
+  const call = { ...byHand, file: vscode.Uri.file('/here/made.yml'), stack: 'made' };
+  editor.files.set('/here/a.env', 'WORD=plum');
+  editor.files.set(
+    '/here/made.yml',
+    'services: {a: {image: nginx, env_file: $ENV_A}}\nx-variables: {ENV_A: {env_file: a.env}}',
+  );
+  editor.asked.length = 0;
+  editor.answers = ['Deploy'];
+  await deploy(on('prod'), documents, call);
+
+  expect(editor.asked.join()).not.toContain('ENV_A');
+  expect((await app.client.services.inspect('made_a')).Spec.TaskTemplate.ContainerSpec?.Env).toEqual(['WORD=plum']);
+
+  editor.answers = [];
+  await remove(on('prod'), documents, call);
+  expect(editor.asked.at(-1)).toContain('configs (0). Volumes stay. Its releases go too');
 });
 
 it('a program’s deployment to a real swarm is saved too, and what it leaves half way is named and can be reverted', async () => {
@@ -469,7 +489,7 @@ it('a program’s deployment to a real swarm is saved too, and what it leaves ha
   expect(editor.asked.at(-1)).toMatch(/Release 1 of half has stopped half way/);
 
   expect(await networks()).toContain('half_default');
-  editor.answers = ['Revert'];
+  editor.answers = ['Roll Back'];
   await rollBack(on('prod'), { client: app.client, stack: 'half', registryAuth: () => undefined }, 1);
   await expect.poll(networks).not.toContain('half_default');
 });

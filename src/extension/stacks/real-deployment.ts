@@ -70,7 +70,7 @@ export function describeHalfWay({ stack, records }: History): string | undefined
 /** Takes a release back, with a forecast and a question like any other change. */
 export async function rollBack(app: App, real: RealStack, number: number): Promise<void> {
   const { client, stack, registryAuth } = real;
-  const question = t('Revert the deployment of {0}?', stack);
+  const question = t('Roll back the deployment of {0}?', stack);
 
   async function prepare(): Promise<StackChange<readonly unknown[]>> {
     const { history, session } = await readRealStack(real);
@@ -87,13 +87,13 @@ export async function rollBack(app: App, real: RealStack, number: number): Promi
   // A release that has stopped before its first service leaves only unused objects, which need no forecast.
   const change = await prepare();
   if (change.steps.length === 0) {
-    if (await confirm(question, t('Revert'), t('No service changes.'))) await send(change);
+    if (await confirm(question, t('Roll Back'), t('No service changes.'))) await send(change);
     return;
   }
 
   await runChange<readonly unknown[], void>(app, client, {
     question,
-    button: t('Revert'),
+    button: t('Roll Back'),
     prepare: async () => requestsProposal(await prepare()),
     send,
     done: (applied) => throwUnlessComplete(app, applied),
@@ -111,9 +111,9 @@ function rollbackDialogs(app: App, { client, stack }: RealStack): EditorDialogs<
       return sent;
     },
     follow() {
-      const done = t('The deployment of {0} is reverted.', stack);
-      const failed = t('The deployment of {0} is reverted, but the stack isn’t well.', stack);
-      return followChange(app, ids, t('Reverting the deployment of {0}', stack), { done, failed, isThorough: true });
+      const done = t('The deployment of {0} is rolled back.', stack);
+      const failed = t('The deployment of {0} is rolled back, but the stack isn’t well.', stack);
+      return followChange(app, ids, t('Rolling back the deployment of {0}', stack), { done, failed, isThorough: true });
     },
   };
 }

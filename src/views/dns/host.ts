@@ -1,13 +1,12 @@
 import { messageOf } from '../../api/errors';
 import { quoteIfNeeded } from '../../formats/words';
-import type { NetworkStep } from '../../problems/fix';
-import type { TriedConnection } from '../../trials/connections/connection';
 import type { LiveConnections } from '../connections/live-connections';
 import { engineWords } from '../model/forms/plain-words';
 import { t } from '../model/l10n';
-import type { RowObject } from '../model/rows/rows';
 import { byName } from '../model/rows/rows';
 import type { ViewContext } from '../view-context';
+import type { DnsEnvironment } from './environment';
+import { askEverywhere } from './everywhere';
 import type { Follower } from './follow';
 import { followAnswer, followTable } from './follow';
 import type { LastAsker } from './model/asker';
@@ -16,19 +15,19 @@ import {
   findAsker,
   nextQueryContainer,
   pickContainerOnSharedNetwork,
+  pickNeighbour,
   sameOrSiblingContainer,
 } from './model/asker';
 import { ClientCaches } from './model/client-cache';
 import { digArguments, questionName } from './model/dig';
 import { Directory } from './model/directory';
 import { findFailure } from './model/map-cause';
-import { declaredNames, knownNames, shortName } from './model/names';
+import { declaredNames, expandShortName, knownNames, shortName } from './model/names';
 import { formatQueryInput, isAddress } from './model/query-input';
 import { resultText } from './model/result';
 import type { Answer, AnswerTable, Asker, Fix, FromPage, OpenResolver, Question, ToPage } from './protocol';
 import type { AnswerWithReplies, AskOptions, Resolver } from './queries';
-import { answerWithoutAsker, askDns, askEveryNode, askEveryService, queryContextOf } from './queries';
-import type { RealSwarm } from './real';
+import { answerWithoutAsker, askDns, queryContextOf } from './queries';
 import { compareWithExpected, expectedResolver } from './real';
 import { pageStrings } from './strings';
 import { NameWatch } from './watch';
@@ -36,29 +35,6 @@ import { NameWatch } from './watch';
 const historyKey = 'swarmscope.dns.history';
 const askerKey = 'swarmscope.dns.asker';
 const historyLength = 50;
-
-/** The functions and state that the editor or the website provides to the DNS panel. */
-export interface DnsEnvironment {
-  readonly visible: boolean;
-  readonly readOnly: boolean;
-  readonly opensResolvers: boolean;
-  readonly memory: { get(key: string): unknown; update(key: string, value: unknown): unknown };
-  /** Set while a real swarm is shown. */
-  readonly real?: RealSwarm;
-  start(): Promise<void>;
-  post(message: ToPage): void;
-  /**
-   * Offers the user a command to run on `node`. The editor copies it to the clipboard, and the website types it into a
-   * terminal.
-   */
-  copy(command: string, node?: string): Promise<void>;
-  /** Connects services to a network. Returns false if the user declines. */
-  connect(steps: readonly NetworkStep[]): Promise<boolean>;
-  /** Offers the map's repair of a connection. The website has none. */
-  repair?(connection: TriedConnection): Promise<unknown>;
-  createService(): unknown;
-  run(command: string, service: RowObject): Promise<unknown>;
-}
 
 export interface OpenTarget {
   /** The DNS query of a connection between services. Its `from` is the client service's name, not a container ID. */
@@ -76,7 +52,8 @@ export class DnsHost {
   readonly #context: DnsContext;
   readonly #environment: DnsEnvironment;
   readonly #caches = new ClientCaches();
-  #history: readonly Answer[];
+  #history: readonly Answer[] = [];
+  #isOfLesson = false;
   #askers: readonly Asker[] = [];
   /** The container that the panel sends its queries from. */
   #lastAsker: LastAsker | undefined;
@@ -95,7 +72,13 @@ export class DnsHost {
   constructor(context: DnsContext, place: DnsEnvironment) {
     this.#context = context;
     this.#environment = place;
-    this.#history = (place.memory.get(historyKey) as Answer[] | undefined) ?? [];
+    this.#loadHistory();
+  }
+
+  #loadHistory(): void {
+    const { isInLesson = false, memory } = this.#environment;
+    this.#isOfLesson = isInLesson;
+    this.#history = isInLesson ? [] : ((memory.get(historyKey) as Answer[] | undefined) ?? []);
   }
 
   /** Handles a change of the cluster. `path` is the `/lab` request that caused it, if any. */
@@ -116,7 +99,8 @@ export class DnsHost {
       this.#pending = [{ kind: 'fill', from: '', name: '' }];
     }
     void this.#environment.memory.update(askerKey, undefined);
-    void this.#saveHistory(this.#history.filter(({ expectedOn }) => expectedOn !== undefined));
+    if (this.#isOfLesson || this.#environment.isInLesson) this.#loadHistory();
+    else void this.#saveHistory(this.#history.filter(({ expectedOn }) => expectedOn !== undefined));
   }
 
   /** Takes the names and the causes of a new trial. */
@@ -182,8 +166,10 @@ export class DnsHost {
         this.#bringToFront(0);
         this.#caches.clear();
         return this.#saveHistory([]);
-      case 'createService':
-        return this.#environment.createService();
+      case 'start':
+        return this.#context.model.era === '1.12'
+          ? this.#environment.createService()
+          : this.#environment.openTerminal?.();
       case 'front':
         return this.#bringToFront(message.index);
       case 'askNear':
@@ -193,13 +179,9 @@ export class DnsHost {
         return this.#runExclusive((options) => this.#ask(message.question, options));
       case 'askForReal':
         return this.#runExclusive((options) => this.#askForReal(message.question, options));
-      case 'everyNode':
-      case 'everyService':
+      case 'everywhere':
         return this.#runExclusive(async (options) => {
-          const { kind, question } = message;
-          const table = await (kind === 'everyNode'
-            ? askEveryNode(question, this.#asker(question.from), options)
-            : askEveryService(question, options));
+          const table = await askEverywhere(message.question, options);
           this.#bringToFront(0);
           this.#everywhere = table;
           this.#pending.push({ kind: 'show', what: 'everywhere' });
@@ -253,23 +235,43 @@ export class DnsHost {
     const resolver: Resolver = real ? expectedResolver(real, this.#context.model, signal) : this.#context.client.lab;
     this.#askers = (await resolver.containers())
       .filter(({ state }) => state === 'running')
-      .map(({ id, name, node, networks }) => ({ id, name, node, networks }));
+      .map(({ id, name, node, networks, addresses }) => ({ id, name, node, networks, addresses }));
 
     const { status, tried } = this.#context.connections.state;
-    const connections = status === 'current' ? tried : [];
-    const directory = new Directory(
-      this.#context.model.objects,
-      this.#askers,
-      connections,
-      this.#environment.repair !== undefined,
-    );
+    const { objects, era, faults } = this.#context.model;
+    const directory = new Directory(objects, this.#askers, {
+      connections: status === 'current' ? tried : [],
+      offersRepairs: this.#environment.repair !== undefined,
+      era,
+      isStoreOff: faults.isStoreOff,
+    });
     return { resolver, signal, directory };
   }
 
   #asker(from: string): Asker {
-    if (from === '')
-      throw new Error(t('No container is running. Create a service, or start a container with docker run.'));
-    return findAsker(from, this.#askers);
+    if (from === '') throw new Error(this.#describeStart().text);
+    if (this.#askers.some(({ id, name }) => id === from || name === from)) return findAsker(from, this.#askers);
+
+    const [service = '', ...slot] = from.split('.');
+    return findAsker([this.#fullName(service), ...slot].join('.'), this.#askers);
+  }
+
+  #fullName(service: string): string {
+    return expandShortName(service, this.#context.model.objects.services.values());
+  }
+
+  #describeStart(): { readonly text: string; readonly button?: string } {
+    const { era } = this.#context.model;
+    if (era === '1.12')
+      return {
+        text: t('No container is running. Create a service, or start a container with docker run.'),
+        button: t('Create Service'),
+      };
+
+    return {
+      text: t('No container is running. Docker {0} has no services, so start one with docker run.', era),
+      button: this.#environment.openTerminal && t('Open Swarm Terminal'),
+    };
   }
 
   async #ask(
@@ -285,14 +287,16 @@ export class DnsHost {
     return answer;
   }
 
-  /** Looks up a service's name, alias or `tasks.` name from a task that shares a network with the service. */
+  /** Looks up the name of a service or a container, from a container that shares a network with it. */
   async #askNear(name: string, options: AskOptions): Promise<void> {
     const { directory } = options;
     const wanted = name.replace(/^tasks\./, '');
+    const fullName = this.#fullName(wanted);
     const service =
-      directory.services.find(({ Spec }) => Spec.Name === wanted) ??
+      directory.services.find(({ Spec }) => Spec.Name === fullName) ??
       directory.services.find((other) => directory.memberships(other).some(({ names }) => names.includes(wanted)));
-    if (!service) throw new Error(t('The service is gone.'));
+    if (!service) return this.#askForContainer(name, options);
+
     const asker = pickContainerOnSharedNetwork(service, directory, this.#lastAsker?.id);
     const question = plainQuestion(asker?.id ?? '', name);
     await this.#fill(question);
@@ -303,6 +307,15 @@ export class DnsHost {
         service: service.ID,
         expectedOn: this.#environment.real?.name,
       });
+  }
+
+  async #askForContainer(name: string, options: AskOptions): Promise<void> {
+    const container = this.#askers.find((candidate) => candidate.name === name);
+    if (!container) throw new Error(t('The service is gone.'));
+
+    const question = plainQuestion(pickNeighbour(container, options.directory, this.#lastAsker?.id).id, name);
+    await this.#fill(question);
+    await this.#ask(question, options);
   }
 
   /** Makes a container look up its service's name, or its own name if it has no service. */
@@ -320,7 +333,8 @@ export class DnsHost {
   /** Runs a query from a task of the service that `question.from` names. */
   async #askAs(question: Question, options: AskOptions): Promise<void> {
     const { directory } = options;
-    const asker = directory.askers.find((candidate) => directory.serviceOf(candidate)?.Spec.Name === question.from);
+    const client = this.#fullName(question.from);
+    const asker = directory.askers.find((candidate) => directory.serviceOf(candidate)?.Spec.Name === client);
     await this.#fill({ ...question, from: asker?.id ?? '' });
     if (!asker) throw new Error(t('{0} has no running task to send the DNS query from.', question.from));
     await this.#ask({ ...question, from: asker.id }, options);
@@ -355,8 +369,7 @@ export class DnsHost {
     };
     const table = this.#everywhere;
     if (table) {
-      const container = this.#askers.find(({ id }) => id === table.question.from)?.name ?? this.#lastAsker?.name ?? '';
-      return followTable(table, container, {
+      return followTable(table, {
         ...how,
         rest: 500 + how.rest,
         show: (now, halted) => {
@@ -399,7 +412,7 @@ export class DnsHost {
 
   async #saveHistory(history: readonly Answer[]): Promise<void> {
     this.#history = history;
-    await this.#environment.memory.update(historyKey, history);
+    if (!this.#isOfLesson) await this.#environment.memory.update(historyKey, history);
   }
 
   get #answers(): Answer[] {
@@ -407,11 +420,7 @@ export class DnsHost {
   }
 
   async #fix(label: string): Promise<void> {
-    const explanations = [
-      ...(this.#everywhere?.answers.map(({ finding }) => finding) ?? []),
-      this.#watch?.finding,
-      ...this.#answers.map(({ finding }) => finding),
-    ];
+    const explanations = [this.#everywhere, this.#watch?.finding, ...this.#answers.map(({ finding }) => finding)];
     const fix = explanations
       .flatMap((finding) => finding?.causes.flatMap(({ fixes = [] }) => fixes) ?? [])
       .find((offered) => offered.label === label);
@@ -544,6 +553,7 @@ export class DnsHost {
     const wanted = tasks.values().filter((task) => task.DesiredState === 'running');
     this.#askers = this.#askers.toSorted((a, b) => byName(a.node, b.node) || byName(a.name, b.name));
     const { selected, told } = this.#chooseAsker();
+    const standalone = new Set(this.#askers.flatMap(({ name, addresses }) => (addresses ? name : [])));
     const watch = this.#watch;
     this.#follower ??= this.#follow();
     place.post({
@@ -551,7 +561,8 @@ export class DnsHost {
       askers: this.#askers,
       selected,
       declared: this.#declaredBy(selected),
-      names: knownNames(services.values(), wanted, networks.values()).slice(0, 5_000),
+      names: [...knownNames(services.values(), wanted, networks.values()), ...standalone].slice(0, 5_000),
+      start: this.#describeStart(),
       history: this.#answers.map((answer) => ({ ...answer, result: resultText(answer) })),
       halted: this.#halted,
       busy: this.#running !== undefined,
@@ -559,7 +570,8 @@ export class DnsHost {
       watch: watch && { question: watch.question, finding: watch.finding, lines: watch.lines },
       real: place.real?.name ?? '',
       readOnly: place.readOnly,
-      opensResolvers: place.opensResolvers,
+      // Docker 1.9 has no resolver to open.
+      opensResolvers: place.opensResolvers && this.#context.model.era !== '1.9',
       resolvers: this.#resolvers,
       strings: pageStrings(),
     });

@@ -1,26 +1,22 @@
 import type { DnsReply, LabDnsLookup, Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import { EngineApiError } from '../../client/transport';
 import type { Micros } from '../../simulation/runtime';
 import { parseTimestamp, second } from '../../simulation/runtime';
-import { formatDateTime } from '../model/age';
 import { t } from '../model/l10n';
-import { hostname } from '../model/rows/node-rows';
-import { byName } from '../model/rows/rows';
-import { answerText, askersByNode, learnedText, markDifferences } from './model/answer-table';
 import { noRunningTaskCause } from './model/causes';
 import type { CachedReply, ClientCaches } from './model/client-cache';
 import { cacheKey } from './model/client-cache';
 import { questionName, showAsDig } from './model/dig';
 import type { Directory } from './model/directory';
-import { countDnsReplies, dnsOutcome } from './model/distribution';
+import { answerText, countDnsReplies, dnsOutcome } from './model/distribution';
 import type { QueryContext, Reply } from './model/explanation';
 import { explainDnsReply, findAddressOwners } from './model/explanation';
 import { shortName } from './model/names';
 import { withPort } from './model/port';
+import { describeSource } from './model/program-answer';
 import { formatQueryInput, isAddress } from './model/query-input';
 import { traceText } from './model/trace-text';
-import type { Answer, AnswerTable, Asker, NodeAnswer, Question } from './protocol';
+import type { Answer, Asker, Question } from './protocol';
 
 type Lab = EngineClient['lab'];
 
@@ -42,10 +38,23 @@ export interface AskOptions {
   readonly signal?: AbortSignal;
 }
 
-export const lookupToReply = ({ rcode, answers }: Pick<LabDnsLookup, 'rcode' | 'answers'>): Reply => ({
+export const lookupToReply = ({
+  rcode,
+  answers,
+  server,
+}: Pick<LabDnsLookup, 'rcode' | 'answers' | 'server'>): Reply => ({
   silent: rcode === 'silence',
   rcode: rcode === 'silence' ? 'SERVFAIL' : rcode,
   answers,
+  server,
+});
+
+/** Builds the request for what a program in a container gets. */
+export const requestOf = (from: string, { name, type }: Pick<Question, 'name' | 'type'>) => ({
+  from,
+  name: questionName(name, type),
+  type,
+  asProgram: true,
 });
 
 export function queryContextOf(asker: Asker, { resolver, directory }: AskOptions): QueryContext {
@@ -63,7 +72,7 @@ export async function textWithOwners(reply: Reply, view: QueryContext): Promise<
 }
 
 /** Lets timers and clicks run between batches of DNS queries. */
-const yieldToEventLoop = () => new Promise((resolve) => setTimeout(resolve, 0));
+export const yieldToEventLoop = () => new Promise((resolve) => setTimeout(resolve, 0));
 
 export type AnswerWithReplies = Answer & { readonly replies: readonly DnsReply[] };
 
@@ -76,7 +85,7 @@ export async function askDns(
 ): Promise<AnswerWithReplies> {
   const { resolver } = options;
   const view = queryContextOf(asker, options);
-  const request = { from: question.from, name: questionName(question.name, question.type), type: question.type };
+  const request = requestOf(question.from, question);
   const key = cacheKey(question.cache, request);
   const before = parseTimestamp((await resolver.clock()).now);
   const kept = caches.get(key, before);
@@ -112,7 +121,7 @@ export async function askDns(
     answeredAt: Date.now(),
     finding,
     expectedOn: resolver.real,
-    text: isOpen ? '' : showAsDig(question, first.reply, parseTimestamp(now)),
+    text: isOpen ? '' : showAsDig(question, first.digReply ?? first.reply, parseTimestamp(now)),
     trace: traceText(first.trace, t),
     outcome: isOpen ? t('unknown') : dnsOutcome(first.reply),
     distribution: question.times > 1 ? countDnsReplies(replies) : undefined,
@@ -151,9 +160,8 @@ async function fromCache(
   now: Micros,
   view: QueryContext,
 ): Promise<AnswerWithReplies> {
-  const { from, name, type } = question;
   const asker = view.asker.name;
-  const truth = lookupToReply(await resolver.lookUp({ from, name: questionName(name, type), type }));
+  const truth = lookupToReply(await resolver.lookUp(requestOf(question.from, question)));
   const present = await textWithOwners(truth, view);
   const stale = answerText(truth) !== answerText(kept.reply);
   const finding = await explainDnsReply(question, kept, view);
@@ -165,7 +173,7 @@ async function fromCache(
     asker,
     answeredAt: Date.now(),
     finding: { ...finding, isGood: finding.isGood && !stale, ...(stale && { causes: [] }) },
-    text: showAsDig(question, kept.reply, kept.at),
+    text: describeSource(question.name, kept.reply, view.directory) ? '' : showAsDig(question, kept.reply, kept.at),
     trace: [
       { title: t('The answer comes from the client’s own DNS cache'), detail, outcome: stale ? 'miss' : 'hit', place },
       {
@@ -187,57 +195,4 @@ async function fromCache(
     stale,
     replies,
   };
-}
-
-/** Sends the query from one task of each service, and from each standalone container. */
-export function askEveryService(question: Question, options: AskOptions): Promise<AnswerTable> {
-  const { directory } = options;
-  const askers = new Map<string, Asker | undefined>(directory.services.map(({ Spec }) => [Spec.Name, undefined]));
-  for (const asker of directory.askers) {
-    const name = directory.serviceOf(asker)?.Spec.Name ?? shortName(asker.name);
-    if (!askers.get(name) || asker.id === question.from) askers.set(name, asker);
-  }
-  return askEach('service', question, askers, options);
-}
-
-/** Sends the query from every node, and reports when each node learned its answer. */
-export function askEveryNode(question: Question, asker: Asker, options: AskOptions): Promise<AnswerTable> {
-  const { state, askers } = options.directory;
-  const nodes = [...state.nodes.values().map(hostname), ...askers.map(({ node }) => node)];
-  const near = askersByNode(asker, askers);
-  return askEach('node', question, new Map(nodes.map((node) => [node, near.get(node)])), options);
-}
-
-async function askEach(
-  by: AnswerTable['by'],
-  question: Question,
-  askers: ReadonlyMap<string, Asker | undefined>,
-  options: AskOptions,
-): Promise<AnswerTable> {
-  const { resolver, signal } = options;
-  const { name, type } = question;
-  const ask = ({ id }: Asker) =>
-    resolver.resolve({ from: id, name: questionName(name, type), type }).catch((error: unknown) => {
-      // The container has ended since it was listed.
-      if (error instanceof EngineApiError && error.status === 404) return undefined;
-      throw error;
-    });
-  const absent = by === 'node' ? t('the node has no container on these networks') : t('no running task');
-  const answers: Omit<NodeAnswer, 'differs'>[] = [];
-  const rows = [...askers].sort(([a], [b]) => byName(a, b));
-  const fromCopy = resolver.real && (await Promise.all(rows.map(([, asker]) => asker && ask(asker))));
-  for (const [index, [node, asker]] of rows.entries()) {
-    const response = asker && !signal?.aborted && (fromCopy ? fromCopy[index] : await ask(asker));
-    if (!response) {
-      answers.push({ node, asker: '', answer: '', learned: signal?.aborted ? t('not asked') : absent });
-      continue;
-    }
-    const finding = await explainDnsReply(question, response, queryContextOf(asker, options));
-    const learned = by === 'node' && !resolver.real ? learnedText(response.trace, t) : '';
-    answers.push({ node, asker: asker.name, answer: answerText(response.reply), learned, finding });
-    options.progress?.(answers.length, askers.size);
-    await yieldToEventLoop();
-  }
-  const { now } = await resolver.clock();
-  return { by, question, at: formatDateTime(now).slice(11), answeredAt: Date.now(), answers: markDifferences(answers) };
 }

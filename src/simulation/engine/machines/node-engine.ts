@@ -4,6 +4,7 @@ import { splitHostPort } from '../../../formats/host-port';
 import { raftLogFile } from '../../../formats/paths';
 import type { Daemon } from '../../daemon';
 import type { Era } from '../../network';
+import { oldReleases } from '../../network/eras/era';
 import type { LocalNetwork, NetworkController } from '../../network/libnetwork';
 import type { Random } from '../../runtime';
 import { lostQuorum, UncommittedError } from '../../swarm/raft';
@@ -232,6 +233,11 @@ export class NodeEngine {
     return this.advertised ?? `${this.address}:${managerPort}`;
   }
 
+  /** The advertised address as the Engine API shows it. A fault may replace it. */
+  get shownAddress(): string {
+    return this.cluster.faults.wrongAddressOf(this.name) ?? this.swarmAddress;
+  }
+
   /** The node's address as its swarm knows it. */
   get swarmAddress(): string {
     return splitHostPort(this.remoteAddress)[0];
@@ -244,6 +250,11 @@ export class NodeEngine {
   /** The Docker era, which decides how containers find each other (TALK-3 … TALK-5). */
   get era(): Era {
     return this.cluster.fabric.old?.era ?? '1.12';
+  }
+
+  /** The version that the engine reports. In an old era, it still speaks the API of its profile. */
+  get release(): string {
+    return this.era === '1.12' ? this.profile.engineVersion : oldReleases[this.era];
   }
 
   get localState(): LocalNodeState {

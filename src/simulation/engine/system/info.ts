@@ -29,7 +29,7 @@ function swarmInfo(engine: NodeEngine): SwarmInfo {
   const managers = membership && !sealed ? membership.swarm.remoteManagers() : null;
   const common = {
     NodeID: sealed ? '' : (membership?.nodeID ?? ''),
-    NodeAddr: membership ? engine.swarmAddress : '',
+    NodeAddr: membership ? engine.shownAddress : '',
     LocalNodeState: engine.localState,
     ControlAvailable: engine.isManager || engine.isStrayManager,
     Error: engine.swarmError,
@@ -185,7 +185,7 @@ export function systemInfo(engine: NodeEngine, version: ApiVersion): SystemInfo 
     Name: engine.hostname,
     Labels: [...new Set([...Object.entries(machine.labels).map(([name, value]) => `${name}=${value}`), ...labels])],
     ExperimentalBuild: isExperimental,
-    ServerVersion: profile.engineVersion,
+    ServerVersion: engine.release,
     Runtimes: {
       'io.containerd.runc.v2': runtime,
       ...(old ? { 'io.containerd.runtime.v1.linux': { path: 'runc' } } : {}),

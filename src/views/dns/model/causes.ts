@@ -1,7 +1,9 @@
 /** Explains why a DNS name doesn't resolve, and offers a fix for each cause. */
 
+import { groupBy } from 'es-toolkit/array';
 import type { Service, Trouble } from '../../../api';
 import { closestSpelling } from '../../../formats/spelling';
+import { shortList } from '../../../observation/swarm-problem';
 import { ownNameTooLate } from '../../../rules/names/own-name-too-late';
 import { gossipPortClosed } from '../../../rules/networks/gossip-port-closed';
 import { shortName as nameInStack, stackLabel } from '../../../stack/convert/namespace';
@@ -16,17 +18,29 @@ import type { UnreachedName } from './join-fix';
 import { proposeJoin } from './join-fix';
 import { describeOutcome, findMapCause } from './map-cause';
 import { shortName } from './names';
+import { storeOffText } from './program-answer';
 
 const same = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
 const stackOf = (service: Service | undefined): string => service?.Spec.Labels?.[stackLabel] ?? '';
 
 export const lookUpNameFix = (name: string): Fix => ({ kind: 'ask', label: t('Look Up {0}', name), change: { name } });
 
-/** Converts the network problems that the simulation found during a lookup or request to causes for display. */
+/**
+ * Converts the network problems that the simulation found during a lookup or request to causes for display. Problems
+ * with the same fix, such as one closed port on several paths, become one cause.
+ */
 export function troubleCauses(troubles: readonly Trouble[] = []): Cause[] {
-  return troubles.map((trouble) => {
-    const { cause, fix } = troubleText(trouble, t);
-    return { text: cause, advice: fix, isNote: isByDesign(trouble) };
+  const all = troubles.map((trouble) => ({ trouble, ...troubleText(trouble, t) }));
+
+  return Object.values(groupBy(all, ({ trouble, fix }) => `${trouble.kind} ${fix}`)).map((cases) => {
+    const { trouble, cause, fix } = cases[0]!;
+    const otherNodes = cases.slice(1).flatMap((one) => ('to' in one.trouble ? one.trouble.to : []));
+    const text =
+      otherNodes.length > 0
+        ? `${cause} ${t('The same goes for {0}.', shortList(otherNodes))}`
+        : cases.map((one) => one.cause).join(' ');
+    const brief = trouble.kind === gossipPortClosed.code ? t('no gossip') : undefined;
+    return { text, brief, topic: trouble.kind, advice: fix, isNote: isByDesign(trouble) };
   });
 }
 
@@ -35,6 +49,26 @@ export function unknownNameCause(name: string, asker: Asker, directory: Director
   const inSpecs = explainFromSpecs(name, asker, directory);
   const onMap = inSpecs?.isNote ? undefined : findMapCause({ name }, asker, directory);
   return onMap ? { ...inSpecs, ...onMap } : inSpecs;
+}
+
+/** Explains a name that nothing in the cluster resembles. */
+export function unusedNameCause(outcome: string, asker: Asker, { era, isStoreOff }: Directory): Cause {
+  const isAnswered = outcome === 'NXDOMAIN' || outcome === 'NODATA';
+  const outside = isAnswered ? undefined : t('The DNS servers outside the swarm didn’t answer either.');
+  if (era === '1.12') return { text: t('No service, alias or container has this name.'), advice: outside };
+
+  const text =
+    era === '1.9'
+      ? t(
+          'The file /etc/hosts of {0} lacks this name. Docker 1.9 lists only running containers, without aliases.',
+          asker.name,
+        )
+      : t(
+          'The node {0} knows no running container with this name or alias on the networks of {1}.',
+          asker.node,
+          asker.name,
+        );
+  return { text, brief: t('unknown name'), advice: isStoreOff ? storeOffText() : outside };
 }
 
 /** A container on the host's network can't join another one, so the usual advice is of no use. */
@@ -216,6 +250,7 @@ export function noRunningTaskCause({ ID, Spec }: Service, { state }: Directory):
 export function missingGossipCause({ Spec }: Service, { node }: Asker): Cause {
   return {
     text: t('{0} runs, but the node {1} has no DNS record of its tasks on the shared network.', Spec.Name, node),
+    topic: 'missing record',
     advice: t('Wait for any update to finish. If the problem remains, check port 7946 between the nodes.'),
   };
 }
@@ -252,23 +287,43 @@ function noSharedNetwork(unreached: UnreachedName, directory: Directory): Cause 
 function whyContainerUnknown(container: Asker, asker: Asker, directory: Directory): Cause {
   const [there, here] = [directory.networksOf(container), directory.networksOf(asker)];
   const name = shortName(container.name);
-  if (there.some((network) => here.includes(network)))
+  const common = there.filter((network) => here.includes(network));
+  if (common.some((network) => directory.isShared(network, container, asker)))
+    return unannouncedContainerCause(container, asker, directory);
+  if (common.length > 0)
     return {
-      text: t(
-        'The container {0} runs on {1}, but {2} has no DNS record of this container.',
-        name,
-        container.node,
-        asker.node,
-      ),
+      text: t('{0} runs on {1}, and each node has its own network {2}.', name, container.node, common[0]!),
+      brief: t('no shared network'),
+      advice: t('Only an overlay network spans several nodes.'),
     };
 
   const onHost = hostNetworkCause(name, container.networks.includes('host'), asker, directory);
   return (
     onHost ?? {
       text: noSharedNetworkText(name, there, shortName(asker.name), here),
+      brief: t('no shared network'),
       advice: t('Put both containers on a network that you have created. The default bridge doesn’t resolve names.'),
     }
   );
+}
+
+function unannouncedContainerCause(container: Asker, { node }: Asker, { era, isStoreOff }: Directory): Cause {
+  const name = shortName(container.name);
+  if (era === '1.12')
+    return {
+      text: t(
+        'The container {0} runs on {1}, but {2} has no DNS record of this container.',
+        name,
+        container.node,
+        node,
+      ),
+    };
+
+  return {
+    text: t('The container {0} runs on {1}, but {2} hasn’t learned its name.', name, container.node, node),
+    brief: t('key-value store'),
+    advice: isStoreOff ? storeOffText() : t('Nodes share names through the key-value store, so both have to reach it.'),
+  };
 }
 
 function noSharedNetworkText(name: string, there: readonly string[], asker: string, here: readonly string[]): string {
