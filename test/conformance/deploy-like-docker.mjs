@@ -125,6 +125,12 @@ async function expectRefusal(scene, release, call) {
   assert.match(output, /nothing states|is empty/);
 }
 
+/** Unless Docker asks the registry, it drops an image's platforms. That alone is no change that `deploy` has to send. */
+const withoutPlatforms = (specs) =>
+  JSON.parse(JSON.stringify(specs), (key, value) =>
+    key === 'Platforms' || (key === 'Placement' && Object.keys(value).length === 0) ? undefined : value,
+  );
+
 /** Deploys a release with both programs. Returns their results, and throws if ours breaks the law. */
 async function compareRelease(scene, release, { call, options }) {
   const dockerArgs = ['stack', 'deploy', '--detach', ...options, ...fileOptions(release), stack];
@@ -136,7 +142,11 @@ async function compareRelease(scene, release, { call, options }) {
   const ours = await scene.deploy(ourArgs, release.variables);
   if (ours.writes.length > 0) assert.deepEqual(ours.writes, theirs.writes);
   else if (ours.status === 0)
-    assert.deepEqual(theirs.specs.after, theirs.specs.before, `deploy left out a change:\n${ours.output}`);
+    assert.deepEqual(
+      withoutPlatforms(theirs.specs.after),
+      withoutPlatforms(theirs.specs.before),
+      `deploy left out a change:\n${ours.output}`,
+    );
   // The next release needs equal swarms.
   else await scene.docker(scene.ours, dockerArgs, release.variables);
 

@@ -102,6 +102,8 @@ export default async function test(swarm, step) {
     for (const flags of [['--resolve-image', 'never'], []])
       await step(`both send the same without a login, with ${flags.join(' ') || 'no option'}`, async () => {
         await deploy(dockers, '--with-registry-auth');
+        // An unchanged stack would get no request.
+        swarm.write('shop.yml', stack.replace('team: shop', `team: shop-${flags.length}`));
         const sent = await deploy(ours, ...flags);
         assert.deepEqual(sent.logins, {});
 
