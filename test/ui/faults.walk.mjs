@@ -101,8 +101,7 @@ export default async function walk(workbench, step) {
     await workbench.runCommand('Swarmscope: Run Chaos on a Copy…');
     await workbench.pick('duration in simulated time', '10 minutes');
     await workbench.answer('Enter a random seed', '7');
-    const report = await workbench.webview('td');
-    await report.locator('h2', { hasText: 'Faults' }).waitFor();
+    await workbench.webview('h2:has-text("Faults")');
     await workbench.shot('chaos');
   });
 }
