@@ -174,7 +174,8 @@ async function labelNodes(workbench, step) {
     await select('Nodes', 'swarm-2', 'swarm-3');
     await workbench.rowMenu('Nodes', 'swarm-3', 'Drain Node');
     await workbench.row('Nodes', /^swarm-2\s*Drain · 0/);
-    await select('Nodes', 'swarm-3');
+    // The menu of a selected row has only the commands for several nodes.
+    await (await workbench.row('Nodes', 'swarm-1')).locator('.label-name').click();
     await workbench.rowMenu('Nodes', 'swarm-2', 'Edit Node Labels…');
     await workbench.quickRow('disk').waitFor();
     await workbench.press('Escape');
