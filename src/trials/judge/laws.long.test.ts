@@ -133,10 +133,11 @@ describe('with two faults', () => {
       // A swarm that got example values doesn't run the commit.
       if (ofSwarm.some(({ problem }) => problem.code === 'emptied-value')) return;
 
-      // A commit's nodes are invented, and its failing tasks may run on the real ones.
+      // A commit's nodes are invented, and its failing tasks may run on the real ones. Each node takes an address too.
       const isKnown = ({ problem, age, excuse }: Judgement) =>
         problem.level !== 'note' &&
         age !== 'unknown' &&
+        problem.code !== 'subnet-too-small' &&
         !['invented-nodes', 'assumed-nodes', 'spare-node', 'unusable-mount'].includes(excuse ?? '') &&
         (problem.kind === 'file' || age === 'new');
       const keysOf = (all: Judgement[]) => new Set(all.map(({ problem }) => identityOf(problem)));
