@@ -138,7 +138,7 @@ describe('with two faults', () => {
         problem.level !== 'note' &&
         age !== 'unknown' &&
         problem.code !== 'subnet-too-small' &&
-        !['invented-nodes', 'assumed-nodes', 'spare-node', 'unusable-mount'].includes(excuse ?? '') &&
+        !['invented-nodes', 'assumed-nodes', 'one-node', 'spare-node', 'unusable-mount'].includes(excuse ?? '') &&
         (problem.kind === 'file' || age === 'new');
       const keysOf = (all: Judgement[]) => new Set(all.map(({ problem }) => identityOf(problem)));
       const unknown = keysOf([...ofCommit, ...ofSwarm].filter((judgement) => !isKnown(judgement)));
