@@ -39,8 +39,8 @@ const common = {
 };
 /** The shell library is shipped as a separate file, so bundles treat these imports as external. */
 const shellLibrary = ['./just-bash.js', '*/swarmscope/just-bash.cjs'];
-/** The extension runs on its editor's own Node, which is 20 in the oldest VS Code that it supports. */
-const targets = { program: 'node26', editor: 'node20' };
+/** The extension runs on its editor's own Node, which is 24 in the oldest VS Code that it supports. */
+const targets = { program: 'node26', editor: 'node24' };
 const node = { ...common, platform: 'node', format: 'cjs', target: targets.editor };
 
 /** Returns the entry point (`main.ts`) of each webview, by the webview's name. */
@@ -107,7 +107,7 @@ function bundles() {
       outdir: 'dist/webview',
       platform: 'browser',
       format: 'iife',
-      target: 'chrome128',
+      target: 'chrome148',
       tsconfig: 'tsconfig.webview.json',
       minifyIdentifiers: options.production,
       loader: { '.svg': 'dataurl', '.ttf': 'dataurl', '.woff2': 'dataurl' },

@@ -151,13 +151,6 @@ const parts = {
     exists: () => Boolean(process.env.SWARMSCOPE_ORACLE),
     suite: 'long',
   },
-  oldest: {
-    run: () => countedBeside(['test/runTest.mjs', '--oldest']),
-    suite: 'long',
-    needs: ['build'],
-    machine: true,
-    beside: true,
-  },
   host: {
     run: () => countedBeside(['test/runTest.mjs', ...filters]),
     suite: 'quick',
@@ -178,9 +171,7 @@ if (!only || process.env.CI) process.env.UI_SHOTS ??= '0';
 // Lint needs none of the downloads, so it runs beside them.
 const linted = chosen.includes('lint') ? runPart('lint') : undefined;
 await provideComparisons();
-const editor = chosen.some((name) => parts[name].machine)
-  ? provideEditor({ oldest: chosen.includes('oldest') })
-  : undefined;
+const editor = chosen.some((name) => parts[name].machine) ? provideEditor() : undefined;
 
 async function runPart(name) {
   const { run, exists, machine } = parts[name];

@@ -1,6 +1,5 @@
 // Runs the extension tests inside a VS Code extension host. Expects `npm run build` to have been run.
-//   node test/runTest.mjs [--oldest] [PART OF A TEST'S NAME]
-// --oldest runs a short smoke test in the oldest VS Code that package.json allows, in its own offline host.
+//   node test/runTest.mjs [PART OF A TEST'S NAME]
 // The tests run in a desktop VS Code if there is a display and VS Code is installed or can be downloaded right away.
 // Otherwise, on Linux x64, they run in the offline host of test/host. VSCODE_PATH names the desktop VS Code to use,
 // VSCODE_DOWNLOAD=1 forces a downloaded one, and VSCODE_OFFLINE=1 forces the offline host.
@@ -11,15 +10,10 @@ import { runTests } from '@vscode/test-electron';
 import { downloadDesktop, findDesktop, hasDisplay } from '../scripts/test/desktop.mjs';
 import { hostSupported, installHost, repo } from './host/host.mjs';
 
-const isOldest = process.argv.includes('--oldest');
-const [part = ''] = process.argv.slice(2).filter((word) => word !== '--oldest');
+const [part = ''] = process.argv.slice(2);
 
 /** Returns VS Code's executable, or undefined to let @vscode/test-electron download one. */
 async function executable() {
-  if (isOldest) {
-    process.env.VSCODE_HOST_DIR = installHost({ oldest: true });
-    return path.join(repo, 'test/host/code-offline.mjs');
-  }
   if (process.env.VSCODE_PATH) return process.env.VSCODE_PATH;
   if (process.env.VSCODE_DOWNLOAD) return undefined;
   if (!process.env.VSCODE_OFFLINE && hasDisplay()) {
@@ -33,8 +27,7 @@ async function executable() {
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'swarmscope-host-'));
 const folder = path.join(scratch, 'talk');
 const resultFile = path.join(scratch, 'result.json');
-if (isOldest) fs.mkdirSync(folder);
-else fs.cpSync(path.join(repo, 'examples/talk'), folder, { recursive: true }); // Uses a copy, because tests may write into the workspace.
+fs.cpSync(path.join(repo, 'examples/talk'), folder, { recursive: true }); // Uses a copy, because tests may write into the workspace.
 let broken = false;
 try {
   await runTests({
@@ -43,7 +36,7 @@ try {
     extensionDevelopmentPath: repo,
     extensionTestsPath: path.join(repo, 'out/host'),
     launchArgs: [folder],
-    extensionTestsEnv: { TEST_RESULT_FILE: resultFile, TEST_GREP: part, SWARMSCOPE_OLDEST: isOldest ? '1' : '' },
+    extensionTestsEnv: { TEST_RESULT_FILE: resultFile, TEST_GREP: part },
   });
 } catch (error) {
   broken = true;

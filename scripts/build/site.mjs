@@ -27,7 +27,8 @@ const common = {
   logLevel: 'warning',
   platform: 'browser',
   format: 'iife',
-  target: ['chrome120', 'firefox121', 'safari17'],
+  // These are the first versions with `RegExp.escape`.
+  target: ['chrome136', 'firefox134', 'safari18.2'],
   outdir: folder,
 };
 

@@ -84,7 +84,7 @@ export const webLoader = (common, metafile, folder) => ({
   platform: 'browser',
   // VS Code loads web extensions as CommonJS, like desktop extensions.
   format: 'cjs',
-  target: 'chrome128',
+  target: 'chrome136',
   external: ['vscode'],
   ...withoutNode,
   define: {

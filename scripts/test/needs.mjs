@@ -64,10 +64,10 @@ export async function provideComparisons() {
 }
 
 /**
- * Installs the browser and the VS Code servers while other tests run. Returns the reason why the editor tests can't run
+ * Installs the browser and the VS Code server while other tests run. Returns the reason why the editor tests can't run
  * on this machine, or undefined if they can.
  */
-export async function provideEditor({ oldest = false } = {}) {
+export async function provideEditor() {
   if (!hostSupported) return 'The tests in the editor need Linux on x64.';
   await install(forEditor);
   const left = missingOf(forEditor);
@@ -75,9 +75,6 @@ export async function provideEditor({ oldest = false } = {}) {
     return `The tests in the editor need more of this machine: sudo apt-get install -y --no-install-recommends ${left.join(' ')}`;
   }
   // A failure here only costs time, because the editor tests install a missing VS Code server themselves.
-  if (!process.env.VSCODE_HOST_DIR) {
-    await succeedsBeside('bash', 'test/host/install.sh');
-    if (oldest) await succeedsBeside('bash', 'test/host/install.sh', '--oldest');
-  }
+  if (!process.env.VSCODE_HOST_DIR) await succeedsBeside('bash', 'test/host/install.sh');
   return undefined;
 }

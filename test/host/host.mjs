@@ -45,17 +45,15 @@ export const hostSupported = process.platform === 'linux' && process.arch === 'x
 
 /**
  * Installs VS Code's server build if it is missing, and returns its folder. Throws if the installation fails.
- * `withoutCompiler` accepts a host without log files if the compilers for its logging module are missing. `oldest`
- * installs the oldest VS Code that the extension supports.
+ * `withoutCompiler` accepts a host without log files if the compilers for its logging module are missing.
  */
-export function installHost({ withoutCompiler = false, oldest = false } = {}) {
+export function installHost({ withoutCompiler = false } = {}) {
   if (process.env.VSCODE_HOST_DIR) return hostDir; // A host supplied by the caller is used unchanged.
   const args = [path.join(repo, 'test/host/install.sh')];
   if (withoutCompiler) args.push('--without-compiler');
-  if (oldest) args.push('--oldest');
   const { status } = spawnSync('bash', args, { stdio: 'inherit' });
   if (status !== 0) throw new Error('The VS Code host could not be installed (test/host/install.sh failed).');
-  return oldest ? path.join(repo, '.vscode-test/host-oldest') : hostDir;
+  return hostDir;
 }
 
 /** Exits on Ctrl-C and termination signals, so that the exit handlers stop this process's servers. */

@@ -13,9 +13,7 @@ export async function run(): Promise<void> {
     const mocha = new Mocha({ ui: 'bdd', color: false, timeout: 90_000, reporter: 'spec' });
     if (process.env.TEST_GREP) mocha.fgrep(process.env.TEST_GREP);
     for (const file of fs.readdirSync(__dirname).sort()) {
-      // The oldest VS Code runs only oldest.test.js, and all other hosts skip that file.
-      const fitsHost = (file === 'oldest.test.js') === Boolean(process.env.SWARMSCOPE_OLDEST);
-      if (file.endsWith('.test.js') && fitsHost) mocha.addFile(path.join(__dirname, file));
+      if (file.endsWith('.test.js')) mocha.addFile(path.join(__dirname, file));
     }
     await new Promise<void>((done) => {
       const runner = mocha.run((failed) => {

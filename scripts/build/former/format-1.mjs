@@ -29,7 +29,7 @@ try {
     write: false,
     platform: 'node',
     format: 'cjs',
-    target: 'node20',
+    target: 'node24',
     external: ['*/just-bash.js', '*/just-bash.cjs'],
   });
   const shell = `module.exports.shellLibrary = () => { const module = {};\n${await justBashSource()}\nreturn module.exports; };`;

@@ -7,7 +7,6 @@ import type { PlanLayout } from '../stacks/model/plan-layout';
 import { forecastPage } from '../stacks/model/plan-page';
 import { trials } from '../thread/trials';
 import { showError } from '../ui/errors';
-import { setTabIcon } from '../ui/older-editors';
 import type { Command } from './command';
 import type { Confirmation } from './confirm-write';
 import type { ForecastFacts } from './forecast-text';
@@ -60,7 +59,7 @@ export function openPlanPanel(
     enableCommandUris: [applyOffer.id, 'openPlace', ...commands].map((command) => `swarmscope.${command}`),
     localResourceRoots: [],
   });
-  setTabIcon(panel, 'checklist');
+  panel.iconPath = new vscode.ThemeIcon('checklist');
   return panel;
 }
 

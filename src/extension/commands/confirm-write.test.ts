@@ -52,7 +52,6 @@ vi.mock('vscode', () => ({
   extensions: { getExtension() {} },
   env: {},
   ViewColumn: {},
-  version: '1.108.0',
   Uri: { file: (path: string) => ({ path }), joinPath: (_: unknown, path: string) => ({ path }) },
   commands: {
     registerCommand: (id: string, run: never) => editor.handlers.set(id.replace('swarmscope.', ''), run),

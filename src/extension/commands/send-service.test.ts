@@ -12,7 +12,6 @@ import { sendService } from './send-service';
 const ask = vi.hoisted(() => vi.fn());
 vi.mock('vscode', () => ({
   l10n: {},
-  version: '1.108.0',
   workspace: { getConfiguration: () => ({ get() {}, inspect() {} }) },
   window: {
     showWarningMessage: (text: string, ...rest: unknown[]) =>

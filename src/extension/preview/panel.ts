@@ -9,7 +9,6 @@ import { fileBeside, placeOf } from '../stacks/files';
 import { openLine } from '../stacks/open-place';
 import { savePicture } from '../topology/save';
 import { showError } from '../ui/errors';
-import { setTabIcon } from '../ui/older-editors';
 import { showPage } from '../ui/webview-page';
 import type { MissingFile } from './model/missing-files';
 import { problemLines, supplyAction } from './model/preview-map';
@@ -43,7 +42,7 @@ export class PreviewPanel implements vscode.Disposable {
       tab.webview.onDidReceiveMessage((raw) => this.#receive(raw).catch((error: unknown) => showError(app.log, error))),
     ];
 
-    setTabIcon(tab, 'open-preview');
+    tab.iconPath = new vscode.ThemeIcon('open-preview');
     void showPage(tab.webview, app.context.extensionUri, 'topology', topologyHtml);
     this.show(subject);
   }

@@ -20,7 +20,6 @@ import { trials } from '../thread/trials';
 import { showConvergence } from '../ui/convergence';
 import { endCommand, showsSteps } from '../ui/ending';
 import { showError } from '../ui/errors';
-import { setTabIcon } from '../ui/older-editors';
 import { showPage } from '../ui/webview-page';
 import { copyCommand } from '../wizard/quick-input';
 import { rolloutHtml } from './html';
@@ -72,7 +71,7 @@ export class RolloutPanel implements vscode.Disposable {
     this.#service = kept?.service ?? '';
     this.#view = kept?.view ?? 'plan';
     const { webview } = panel;
-    setTabIcon(panel, 'sync');
+    panel.iconPath = new vscode.ThemeIcon('sync');
     this.#disposables = [
       webview.onDidReceiveMessage((raw) => {
         const message = readFromPage(raw);

@@ -17,7 +17,6 @@ import { applyRemedy, remedyButtons } from '../commands/remedies';
 import { changesSwarm } from '../manifest/commands';
 import { eachSecond } from '../ui/each-second';
 import { showError } from '../ui/errors';
-import { setTabIcon } from '../ui/older-editors';
 import { followOutage } from '../ui/outage';
 import { showPage } from '../ui/webview-page';
 
@@ -39,7 +38,7 @@ export class ServicePanel {
     readonly tab: vscode.WebviewPanel,
   ) {
     this.#app = app;
-    setTabIcon(tab, 'layers');
+    tab.iconPath = new vscode.ThemeIcon('layers');
     void showPage(tab.webview, app.context.extensionUri, 'service', (options) =>
       pageHtml('Service', '<main id="service"></main>', options),
     );

@@ -71,7 +71,6 @@ vi.mock('vscode', () => {
     l10n: {},
     ViewColumn: { One: 1, Active: -1 },
     ThemeIcon: class {},
-    version: '1.108.0',
     extensions: { getExtension: () => undefined },
     ProgressLocation: { Notification: 15, Window: 10 },
     Uri: { file: uri, parse: (text: string) => uri(text.replace('file://', '')), joinPath },

@@ -116,7 +116,6 @@ export const QuickPickItemKind = {};
 export const StatusBarAlignment = {};
 export const TreeItemCollapsibleState = {};
 export const ViewColumn = {};
-export const version = '1.108.0';
 export const env = { language: 'en' };
 export const languages = { registerInlayHintsProvider: () => nothing() };
 export const extensions = { getExtension() {} };

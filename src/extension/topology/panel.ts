@@ -12,7 +12,6 @@ import { changesSwarm } from '../manifest/commands';
 import { joinNetworks } from '../repair/apply-steps';
 import { repairFinders } from '../repair/finder';
 import { showError } from '../ui/errors';
-import { setTabIcon } from '../ui/older-editors';
 import { showPage } from '../ui/webview-page';
 import { savePicture } from './save';
 
@@ -55,7 +54,7 @@ export class TopologyPanel implements vscode.Disposable {
     });
     const { webview } = panel;
     void showPage(webview, extensionUri, 'topology', topologyHtml);
-    setTabIcon(panel, 'map');
+    panel.iconPath = new vscode.ThemeIcon('map');
     this.#disposables = [
       this.#host,
       webview.onDidReceiveMessage((message) => this.#receive(message)),

@@ -16,7 +16,6 @@ const editor = vi.hoisted(() => {
 vi.mock('vscode', () => ({
   l10n: {},
   QuickPickItemKind: {},
-  version: '1.108.0',
   window: { createQuickPick: () => editor.list },
 }));
 vi.mock('../ui/notify', () => ({}));

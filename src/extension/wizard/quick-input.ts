@@ -5,7 +5,6 @@ import { t } from '../../views/model/l10n';
 import { plainText } from '../../views/model/markdown';
 import type { DockerCommand } from '../forms/docker-command';
 import { notify } from '../ui/notify';
-import { showPickError, showPickPrompt } from '../ui/older-editors';
 import type {
   Answer,
   InputRequest,
@@ -80,9 +79,11 @@ export const quickInput: WizardUi = {
     // Empty `activeItems` would take the focus from the first row, and Enter would do nothing.
     else if (picked.length > 0) list.activeItems = picked;
     if (request.typed) offerTyped(list, request.typed);
-    if (request.refusal) showPickError(list, request.title, rewordEngineError(request.refusal));
+    if (request.refusal) list.prompt = errorPrompt(request.refusal);
     else if (request.command) {
-      const explain = () => showPickPrompt(list, request.title, commandLine(command()));
+      const explain = () => {
+        list.prompt = commandLine(command());
+      };
       explain();
       (request.many ? list.onDidChangeSelection : list.onDidChangeActive)(explain);
     }
@@ -100,7 +101,7 @@ export const quickInput: WizardUi = {
         if (text && (values[0] ?? typedValue) === typedValue) values = [typedValue, text];
         if (!request.many && values.length === 0) return;
         const error = request.check(values);
-        if (error) showPickError(list, request.title, rewordEngineError(error));
+        if (error) list.prompt = errorPrompt(error);
         else end({ go: 'on', value: values });
       });
       onBack(list, () => end({ go: 'back' }));
@@ -129,10 +130,10 @@ export const quickInput: WizardUi = {
     const refusals = new Map<string | undefined, string>();
     const explain = (): void => {
       const error = problem ?? refusals.get(chosen()?.value);
-      if (error !== undefined) showPickError(list, request.title, rewordEngineError(error));
+      if (error !== undefined) list.prompt = errorPrompt(error);
       else {
         const parts = [plainText(chosen()?.hint ?? request.prompt), list.value && commandLine(command())];
-        showPickPrompt(list, request.title, parts.filter(Boolean).join(' — '));
+        list.prompt = parts.filter(Boolean).join(' — ');
       }
     };
     const fill = async (): Promise<void> => {
@@ -164,7 +165,7 @@ export const quickInput: WizardUi = {
         if (!error) return end({ go: 'on', value: { text: list.value, picked } });
 
         refusals.set(picked, error);
-        showPickError(list, request.title, rewordEngineError(error));
+        list.prompt = errorPrompt(error);
       });
       onBack(list, () => end({ go: 'back', draft: { text: list.value, picked: '' } }));
       list.onDidHide(() => end({ go: 'away' }));
@@ -274,3 +275,5 @@ function quickItem(item: PickItem): Item {
     ...(item.icon && { iconPath: new vscode.ThemeIcon(item.icon) }),
   };
 }
+
+const errorPrompt = (error: string): string => `$(error) ${plainText(rewordEngineError(error))}`;

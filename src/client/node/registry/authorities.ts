@@ -18,9 +18,6 @@ const systemFolders = ['/etc/ssl/certs', '/etc/pki/tls/certs'];
 
 const certificate = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 
-/** The Node of an older editor can't read the stores of macOS and Windows. */
-const stores: Partial<typeof tls> = tls;
-
 export class Authorities {
   #ofSystem: Promise<string[]> | undefined;
 
@@ -44,7 +41,7 @@ async function readSystemAuthorities(env: Variables): Promise<string[]> {
   const ofNode = env.NODE_EXTRA_CA_CERTS ? [env.NODE_EXTRA_CA_CERTS] : [];
 
   const inFiles = await readCertificates([...bundles, ...(await listFiles(folders)), ...ofNode]);
-  return [...new Set([...tls.rootCertificates, ...(stores.getCACertificates?.('system') ?? []), ...inFiles])];
+  return [...new Set([...tls.rootCertificates, ...tls.getCACertificates('system'), ...inFiles])];
 }
 
 async function listFiles(folders: readonly string[]): Promise<string[]> {

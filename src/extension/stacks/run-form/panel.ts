@@ -1,7 +1,6 @@
 import * as vscode from 'vscode';
 import { t } from '../../../views/model/l10n';
 import { pageHtml } from '../../../views/page-html';
-import { setTabIcon } from '../../ui/older-editors';
 import { showPage } from '../../ui/webview-page';
 import type { Answer, Form, ToPage } from './protocol';
 import { readFromPage } from './protocol';
@@ -23,7 +22,7 @@ export function askInForm(extension: vscode.Uri, form: Form): Promise<Answer | u
   open?.dispose();
   const panel = vscode.window.createWebviewPanel('swarmscope.runForm', form.title, vscode.ViewColumn.Active);
   open = panel;
-  setTabIcon(panel, 'play');
+  panel.iconPath = new vscode.ThemeIcon('play');
   return new Promise((resolve) => {
     panel.onDidDispose(() => {
       if (open === panel) open = undefined;
