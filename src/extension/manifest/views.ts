@@ -113,8 +113,8 @@ const welcomes: readonly { readonly view: string; readonly when: string; readonl
     view: 'nodes',
     when: `swarmscope.state == running && ${inNoSwarm} && ${simulated} && swarmscope.oldEra`,
     contents: [
-      'Docker has no swarms before version 1.12. Start containers one by one, with docker run.\n[Open Swarm Terminal](command:swarmscope.openSwarmTerminal)\nThe DNS panel shows how they find each other.\n[Ask DNS](command:swarmscope.askDns)',
-      'Docker 1.12 之前没有集群：容器需要逐个启动，例如使用 docker run。\n[打开 Swarm 终端](command:swarmscope.openSwarmTerminal)\nDNS 面板说明它们如何互相找到。\n[查询 DNS](command:swarmscope.askDns)',
+      'Docker has no swarms before version 1.12. Start containers with docker run.\n[Open Swarm Terminal](command:swarmscope.openSwarmTerminal)\n[Ask DNS](command:swarmscope.askDns)',
+      'Docker 1.12 之前没有集群：请用 docker run 启动容器。\n[打开 Swarm 终端](command:swarmscope.openSwarmTerminal)\n[查询 DNS](command:swarmscope.askDns)',
     ],
   },
   {
