@@ -144,5 +144,6 @@ runs:
         fi
         # The status of this check doesn't count, but that of the write does.
         report=$(swarmscope check "${options[@]}" --format sarif -- "${files[@]}") || true
-        printf '%s\n' "$report" >"$SARIF"
+        # Code scanning refuses an empty file, and that error would hide the real one.
+        if [ -n "$report" ]; then printf '%s\n' "$report" >"$SARIF"; fi
         exit $status

@@ -13,7 +13,7 @@ const step: string = action.runs.steps.at(-1).run;
 const defaults = { COMMAND: action.inputs.command.default, SARIF: action.inputs.sarif.default };
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'action-'));
 const program =
-  '#!/bin/sh\nfor word; do echo "$word"; done\nfor last; do :; done\ntest "$last" = -- -o -e "$last" || exit 2\nexit $STATUS\n';
+  '#!/bin/sh\ntest -z "$SILENT" || exit 2\nfor word; do echo "$word"; done\nfor last; do :; done\ntest "$last" = -- -o -e "$last" || exit 2\nexit $STATUS\n';
 for (const name of ['bin/swarmscope', 'deploy/a.yml', 'deploy/x/y/b c.yml', 'deploy/[d].yaml']) {
   fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
   fs.writeFileSync(path.join(folder, name), program, { mode: 0o755 });
@@ -113,6 +113,12 @@ describe.runIf(process.platform === 'linux')('the GitHub action', () => {
     expect([defaults.SARIF, 'reports/file', at('reports/file')].map(statusWith)).toEqual([0, 2, 2]);
     expect(fs.readFileSync(at(defaults.SARIF), 'utf8')).toBe('check\n--format\nsarif\n--\n');
     expect(fs.readFileSync(at('../outside/file'), 'utf8')).toBe('mine');
+  });
+
+  it('the action leaves no SARIF file, not even an earlier one, if the check prints no report', () => {
+    const { root, at } = makeRepository({ 'out.sarif': 'earlier' });
+    expect([run({ SILENT: '1' }, root).status, fs.existsSync(at('out.sarif'))]).toEqual([2, false]);
+    expect([run({}, root).status, fs.existsSync(at('out.sarif'))]).toEqual([0, true]);
   });
 
   it('the action refuses another command', () => {

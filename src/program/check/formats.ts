@@ -121,6 +121,7 @@ function sarif(found: readonly FileJudgement[], files: Documents): string {
   const rules = codes.map((code) => ({
     id: code,
     shortDescription: { text: causeOf({ code })?.page.title },
+    fullDescription: { text: causeOf({ code })?.page.what },
     help: { text: pageText(code)!, markdown: pageText(code)! },
   }));
   const physical = (file: string, range: FileProblem['range']) => {
