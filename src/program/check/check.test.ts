@@ -202,6 +202,7 @@ describe('swarmscope check', () => {
     expect(run.results[0]).toMatchObject({ ruleId: 'dnsrr-ingress-port', level: 'error' });
     expect(run.results[0].locations[0].physicalLocation.region).toMatchObject({ startLine: 5, startColumn: 29 });
     expect(run.tool.driver.rules[0].help.markdown).toContain('## Fix');
+    expect(run.tool.driver.rules[0].help.markdown).toContain(run.tool.driver.rules[0].fullDescription.text);
   });
 
   it('check throws a usage error for an unknown format', async () => {
