@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { memoryDisk } from '../stack/project/testing/memory-disk';
-import { isUnstated, readRequest } from './request';
+import { findStatedSwarm, isUnstated, readRequest } from './request';
 
 const stackFile = 'services: {web: {image: nginx}}';
 const misleading = {
@@ -14,7 +14,7 @@ const misleading = {
 };
 
 /** Reads a call such as `@prod shop= -a.yml b.yml sub/`: the context (`@` alone is an address), the name, -c, a file, a folder. */
-function read(call: string, project?: string, more = {}) {
+function parse(call: string, project?: string, more = {}) {
   const words = call.split(' ').filter(Boolean);
   const paths = (pattern: RegExp) =>
     words.flatMap((word) => pattern.exec(word)?.[1] ?? []).map((path) => `/repo/${path}`);
@@ -29,8 +29,10 @@ function read(call: string, project?: string, more = {}) {
     folders: exactFiles.length + files.length + folders.length > 0 ? folders : ['/repo'],
   };
   const projectFile: Record<string, string> = project === undefined ? {} : { 'swarmscope.yml': project };
-  return readRequest(args, memoryDisk({ ...misleading, ...projectFile, ...more }));
+  return [args, memoryDisk({ ...misleading, ...projectFile, ...more })] as const;
 }
+
+const read = (call: string, project?: string, more = {}) => readRequest(...parse(call, project, more));
 
 const describeCall = (call: string, project?: string, more = {}) =>
   read(call, project, more).then(
@@ -46,6 +48,18 @@ function decides(project: string | undefined, calls: readonly (readonly [string,
     const result = await describeCall(call, project);
     if (typeof expected === 'string') expect(result).toBe(expected);
     else expect(result).toMatch(expected);
+  });
+
+  it('a command that only reads gets the same stacks and settings, and has no error of its own', async () => {
+    for (const [call] of calls) {
+      const deployed = await read(call, project).catch((error: Error) => error);
+      const found = await findStatedSwarm(...parse(call, project)).catch((error: Error) => error);
+
+      if (found instanceof Error) expect(found.message, call).toBe((deployed as Error).message);
+      else if (deployed instanceof Error) expect(found?.stacks ?? [], call).toEqual([]);
+      else if (found) expect(deployed, call).toMatchObject({ stacks: found.stacks, settings: found.settings });
+      else expect(deployed.settings.prune, call).toBeUndefined();
+    }
   });
 }
 
@@ -141,6 +155,31 @@ it.each([
   ['@x', 'stacks: {maybe: b.yml}\nunsure: [b.yml]', /^unstated stacks$/],
 ])('%j with the project file %j gives %s', async (call, project, expected) => {
   expect(await describeCall(call, project)).toMatch(expected);
+});
+
+describe('settings for a swarm that has no stack', () => {
+  const rename =
+    /belong to the swarm main\. In .*, rename prod to main, as in "swarms: {main: {context: live}}", or add/;
+
+  decides('swarms: {prod: {context: live}}\nstacks: {shop: a.yml}', [
+    ['@live', rename],
+    ['', rename],
+    ['@live shop=', rename],
+    ['@live a.yml', rename],
+    ['@live other= b.yml', 'other: b.yml'],
+  ]);
+  decides('swarms: {main: {context: x}, qa: {}}\nstacks: {shop: a.yml}', [
+    ['@qa', /^error: the swarm qa has no stack\. In .*, add "swarm: qa" to each/],
+    ['@x', 'shop: a.yml'],
+    ['', /several swarms/],
+  ]);
+});
+
+it('a context that fits no swarm stops a reading command only if the file has the key swarms', async () => {
+  const stacks = 'stacks: {shop: a.yml, test: {files: b.yml, swarm: qa}}';
+
+  expect(await findStatedSwarm(...parse('@other', stacks))).toBeUndefined();
+  await expect(findStatedSwarm(...parse('@other', `${stacks}\nswarms: {qa: {}}`))).rejects.toThrow('no swarm with');
 });
 
 it('files of two projects need a name, which makes them one stack', async () => {

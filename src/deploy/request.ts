@@ -50,44 +50,106 @@ export const isUnstated = (error: unknown): error is Unstated => error instanceo
 
 /** Throws Unstated, or an error if the arguments contradict the project file. */
 export async function readRequest(args: Arguments, disk: ProjectDisk): Promise<Request> {
+  const project = await findProject(args, disk);
+  const swarm = chooseSwarm(args, project);
+  const stacks = chooseStacks(args, project, swarm);
+  return { settings: settingsOf(args, project, swarm), stacks, projectFile: project?.path };
+}
+
+/** The swarm of a project file that a command is about. */
+export interface StatedSwarm extends Pick<Request, 'settings' | 'stacks'> {
+  readonly name: string;
+}
+
+/**
+ * Makes the same decision for a command that only reads, and may guess. So it returns undefined, or no stacks, where a
+ * deployment would lack a statement. It throws only if a named context contradicts the key `swarms`.
+ */
+export async function findStatedSwarm(args: Arguments, disk: ProjectDisk): Promise<StatedSwarm | undefined> {
+  // The caller opens the project itself, and reports its problems then.
+  const project = await findProject(args, disk).catch(() => undefined);
+  if (!project) return undefined;
+
+  let swarm: StatedSwarm | undefined;
+  try {
+    const name = chooseSwarm(args, project);
+    if (name === undefined) return undefined;
+
+    swarm = { name, settings: settingsOf(args, project, name), stacks: [] };
+    return { ...swarm, stacks: chooseStacks(args, project, name) };
+  } catch (error) {
+    if (isUnstated(error)) return swarm;
+    if (typeof args.context === 'string' && project.swarms.size > 0) throw error;
+    return undefined;
+  }
+}
+
+async function findProject(args: Arguments, disk: ProjectDisk): Promise<ProjectFile | undefined> {
   const starts = [...[...args.exactFiles, ...args.files].map(folderOf), ...args.folders];
   const found = await Promise.all([...new Set(starts)].map((start) => nearestProjectFile(start, disk)));
   const [project, ...others] = found.map((nearest) => nearest?.file);
   const other = others.find((file) => file && file.path !== project?.path);
   if (project && other && args.name === undefined)
     throw new Error(`${project.path} and ${other.path} are two projects. Deploy one at a time`);
+  return project;
+}
 
-  const listed = project?.stacks.filter((stack) => !isExcluded(stack, project)) ?? [];
-  const swarm = chooseSwarm(args, listed, project);
-  const settings = project?.swarms.get(swarm ?? '') ?? {};
+const listStacks = (project: ProjectFile | undefined): ListedStack[] =>
+  project?.stacks.filter((stack) => !isExcluded(stack, project)) ?? [];
 
+/** A stranger's file must not make us send requests, so its addresses need the user to name the context. */
+function settingsOf({ context }: Arguments, project: ProjectFile | undefined, swarm = ''): SwarmSettings {
+  const settings = project?.swarms.get(swarm) ?? {};
+  return { ...settings, url: typeof context === 'string' ? settings.url : [] };
+}
+
+function chooseStacks(args: Arguments, project: ProjectFile | undefined, swarm: string | undefined): StatedStack[] {
+  const listed = listStacks(project);
   const here = listed.filter((stack) => swarm !== undefined && swarmOf(stack) === swarm);
+  const isWhollyGiven = args.name !== undefined && args.exactFiles.length + args.files.length > 0;
+  if (project && swarm !== undefined && here.length === 0 && listed.length > 0 && !isWhollyGiven)
+    refuseEmptySwarm(project, swarm);
+
   const chosen = args.name === undefined ? chooseByPaths(args, here, project) : [chooseByName(args, here, listed)];
   const present = (paths: readonly string[]) => paths.filter((path) => !project?.absent.has(path));
-  const stacks = chosen.map(({ name = '', files: [first, ...overrides], variables }): StatedStack => {
+  return chosen.map(({ name = '', files: [first, ...overrides], variables }): StatedStack => {
     if (first === undefined) throw new Unstated('stacks', `nothing states the files of the stack ${name}`);
     return { name, files: [first, ...overrides], variables: present([...(project?.variables ?? []), ...variables]) };
   });
+}
 
-  // A stranger's file must not make us send requests, so its addresses need the user to name the context.
-  const url = typeof args.context === 'string' ? settings.url : [];
-  return { settings: { ...settings, url }, stacks, projectFile: project?.path };
+/** Throws for a swarm that has settings, but no stack. Its author has usually meant the stacks of the main swarm. */
+function refuseEmptySwarm(project: ProjectFile, swarm: string): void {
+  const { path, swarms } = project;
+  const ofMain = listStacks(project).filter((stack) => swarmOf(stack) === mainSwarm);
+  if (!swarms.has(swarm) || swarm === mainSwarm) return;
+
+  const start = `the swarm ${swarm} has no stack`;
+  const addition = `add "swarm: ${swarm}" to each stack that runs there`;
+  if (ofMain.length === 0 || swarms.has(mainSwarm)) throw new Error(`${start}. In ${path}, ${addition}`);
+
+  const context = swarms.get(swarm)?.context ?? swarm;
+  throw new Error(
+    `${start}, because the stacks without the key "swarm" belong to the swarm ${mainSwarm}. In ${path}, rename ${swarm} to ${mainSwarm}, as in "swarms: {${mainSwarm}: {context: ${context}}}", or ${addition}`,
+  );
 }
 
 const swarmOf = ({ swarm = mainSwarm }: ListedStack): string => swarm;
 
 /** Returns the name that the project file has for the swarm, or undefined if the file doesn't concern it. */
-function chooseSwarm(
-  { context, name, exactFiles, files }: Arguments,
-  listed: readonly ListedStack[],
-  project?: ProjectFile,
-) {
+function chooseSwarm({ context, name, exactFiles, files }: Arguments, project: ProjectFile | undefined) {
+  const listed = listStacks(project);
   const swarms = [...new Set([...listed.map(swarmOf), ...(project?.swarms.keys() ?? [])])].filter(
     (swarm) => swarm !== unknownSwarm,
   );
   const [only = mainSwarm, another] = swarms;
   const statedContext = (swarm: string) => project?.swarms.get(swarm)?.context;
   const contexts = swarms.map((swarm) => statedContext(swarm) ?? swarm).join(', ');
+
+  // If the main swarm has all stacks and no settings, then "choose a swarm" would lead nowhere.
+  const isMisnamed = swarms.length === 2 && !project?.swarms.has(mainSwarm) && listed.every(({ swarm }) => !swarm);
+  if (project && another && isMisnamed && listed.length > 0 && context === undefined)
+    refuseEmptySwarm(project, another);
 
   if (context === undefined) {
     if (another) throw new Error(`the project has several swarms. Choose one with --context: ${contexts}`);

@@ -1,10 +1,13 @@
 // Turns a command's arguments into an opened project, and gives the analysis this machine's files.
 import path from 'node:path';
+import type { Arguments, StatedSwarm } from '../deploy/request';
+import { findStatedSwarm } from '../deploy/request';
 import type { OpenedProject, OpenedStack, OpenRequest } from '../stack/project/open';
 import { isUnsure, openProject } from '../stack/project/open';
 import type { AnalysisFiles, Variables } from '../trials/analysis/analysis';
 import { stackArguments } from './arguments';
 import { isFolder, projectDisk, requireStacks, shownPath } from './project';
+import type { SwarmLocation } from './real-swarm';
 import { stackFiles, withProjectVariables } from './stack-files';
 import { printError, UsageError } from './usage';
 
@@ -34,12 +37,31 @@ export function readPaths(values: StackValues, positionals: readonly string[]) {
   return { request, shownPath: (file: string) => typed[absolute.indexOf(file)] ?? shownPath(file) };
 }
 
+export function readDeployArguments(values: StackValues & SwarmLocation, positionals: readonly string[]) {
+  const { request, shownPath } = readPaths(values, positionals);
+  const args: Arguments = { ...request, context: values.host === undefined ? values.context : true };
+  return { args, shownPath };
+}
+
+/** Returns the project file's swarm that `deploy` would choose for --context or --host. */
+export async function readStatedSwarm(
+  values: StackValues & SwarmLocation,
+  positionals: readonly string[],
+): Promise<StatedSwarm | undefined> {
+  const { args } = readDeployArguments(values, positionals);
+  return args.context === undefined ? undefined : findStatedSwarm(args, projectDisk);
+}
+
 /** Opens stacks that are deployed together. Throws if there is none, or if the arguments don't say which. */
-export async function openForTrial(values: StackValues, positionals: readonly string[]): Promise<OpenedArguments> {
+export async function openForTrial(
+  values: StackValues,
+  positionals: readonly string[],
+  swarm?: string,
+): Promise<OpenedArguments> {
   const { request, shownPath } = readPaths(values, positionals);
   const { exactFiles, files, folders, name } = request;
   const paths = exactFiles.length > 0 ? { name, exactFiles: [...exactFiles, ...files, ...folders] } : request;
-  const opened = await openProject({ ...paths, mergesFiles: true }, projectDisk);
+  const opened = await openProject({ ...paths, swarm, mergesFiles: true }, projectDisk);
 
   // A change may remove the last stack.
   if (values.base === undefined) for (const project of opened.folders) requireStacks(project, project.folder);

@@ -26,7 +26,7 @@ import type { UnsurePlan } from '../trials/report/unsure';
 import { annotateReport } from './annotations';
 import { refuseSecondBase } from './arguments';
 import { readGate } from './gate';
-import { openAsDocker, openForTrial } from './open';
+import { openAsDocker, openForTrial, readStatedSwarm } from './open';
 import { printHelp } from './options/help';
 import type { OptionValues } from './options/read';
 import { readCommandLine } from './options/read';
@@ -62,16 +62,18 @@ async function runPlan(args: readonly string[], usesProject: boolean): Promise<n
   const gate = readGate(values);
   const paths = await skipOtherFiles(positionals, values.matches);
   const attempt = async () => {
-    const opened = usesProject ? await openForTrial(values, paths) : openAsDocker(values.stack, paths);
+    const swarm = usesProject ? await readStatedSwarm(values, paths) : undefined;
+    const opened = usesProject ? await openForTrial(values, paths, swarm?.name) : openAsDocker(values.stack, paths);
+    const options = { ...swarm?.settings, ...values, context: values.context };
     const result = await tryOpened(
       opened,
       { ...values, gate, judgesEdits: usesProject },
       {
-        prune: values.prune,
-        resolveImage: values['resolve-image'],
-        withRegistryAuth: values['with-registry-auth'],
+        prune: options.prune,
+        resolveImage: options['resolve-image'] ?? 'always',
+        withRegistryAuth: options['with-registry-auth'],
         showValues: values['show-values'],
-        askRegistries: (stacks, cluster) => askRegistries(stacks, values, cluster),
+        askRegistries: (stacks, cluster) => askRegistries(stacks, options, cluster),
       },
     );
 

@@ -13,7 +13,7 @@ import { projectOfFolder } from '../../stack/project/project';
 import { mainSwarm, projectFileNames, projectVersion } from '../../stack/project/types';
 import { SourceDocument } from '../../stack/yaml/source';
 import { ask } from '../ask';
-import { openForTrial } from '../open';
+import { openForTrial, readStatedSwarm } from '../open';
 import { projectDisk, shownPath } from '../project';
 import { writeAtomically } from '../write-atomically';
 import type { Values } from './run';
@@ -40,7 +40,9 @@ export async function offerGuess({ missing, message }: Unstated, values: Values,
   if (!first || !canAsk(values) || (missing === 'swarm' && context === undefined)) throw refusal;
 
   const file = await openProjectFile(first);
-  const isWritable = missing === 'swarm' ? stateContext(file, first, context) : await stateStacks(file, stacks);
+  const chosen = (await readStatedSwarm(values, paths))?.name ?? mainSwarm;
+  const placed = stacks.map((stack) => (chosen === mainSwarm ? stack : { ...stack, swarm: chosen }));
+  const isWritable = missing === 'swarm' ? stateContext(file, first, context) : await stateStacks(file, placed);
   if (!isWritable) throw refusal;
 
   const text = file.yaml.text();

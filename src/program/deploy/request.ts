@@ -1,7 +1,7 @@
 // Turns the command line into a request. If that lacks something, the user gets our guess, and decides.
-import type { Arguments, Request } from '../../deploy/request';
+import type { Request } from '../../deploy/request';
 import { isUnstated, readRequest } from '../../deploy/request';
-import { readPaths } from '../open';
+import { readDeployArguments } from '../open';
 import { projectDisk } from '../project';
 import { offerGuess } from './guess';
 import type { Values } from './run';
@@ -23,15 +23,9 @@ export function refuseEmptyArguments(values: object, positionals: readonly strin
   throw new Error(`${subject} is empty, as from a missing CI secret or variable, so nothing was sent`);
 }
 
-function readArguments(values: StackValues, positionals: readonly string[]) {
-  const { request, shownPath } = readPaths(values, positionals);
-  const args: Arguments = { ...request, context: values.host === undefined ? values.context : true };
-  return { args, shownPath };
-}
-
 /** Throws if the swarm, a stack's name or its files aren't stated. */
 export async function readStatedRequest(values: Values, positionals: readonly string[]): Promise<ShownRequest> {
-  const { args, shownPath } = readArguments(values, positionals);
+  const { args, shownPath } = readDeployArguments(values, positionals);
   const offered = new Set<string>();
 
   for (;;) {
@@ -47,7 +41,7 @@ export async function readStatedRequest(values: Values, positionals: readonly st
 
 /** With its name and its swarm, a stack needs no files, which may be broken or gone. */
 export async function readStatedStack(values: StackValues, positionals: readonly string[]) {
-  const { args } = readArguments(values, positionals);
+  const { args } = readDeployArguments(values, positionals);
   const { name, context } = args;
   const reading = readRequest(args, projectDisk);
   if (name !== undefined && context !== undefined)

@@ -1,5 +1,6 @@
 // Finds the commands of a script that deploy a stack or start a Compose file, and the files that they get.
 import { baseName, pathParts, sharedEnd } from './disk';
+import { findSelectedContext, readScriptOptions } from './script-options';
 import {
   copyProgram,
   findDockerArguments,
@@ -11,6 +12,7 @@ import {
 import type { ActionStep, Steps } from './scripts/pipelines';
 import type { ShellCommand } from './scripts/shell';
 import { anyText } from './scripts/variables';
+import type { SwarmSettings } from './types';
 
 /** A path as a command writes it. It may have `anyText`, and may be that of another machine. */
 export interface WrittenPath {
@@ -27,6 +29,7 @@ export interface DeployCommand {
   /** The name with `anyText`, if only a part of it is unknown. */
   readonly namePattern?: string;
   readonly prunes: boolean;
+  readonly options?: SwarmSettings;
   /** True for `swarmscope deploy`. */
   readonly isOwn?: boolean;
 }
@@ -161,6 +164,7 @@ function readDeployCommand(command: ShellCommand, made: MadeFiles): DeployComman
 const stackAction = /stack|swarm/i;
 const fileInput = /^(?:(?:stack|compose)[-_]?)?files?(?:[-_]name)?$/;
 const nameInput = /^(?:stack[-_]?)?name$|^stack$/;
+const loginInput = /registry[-_]auth$/;
 const pathSeparator = /[\s,]+/;
 
 function readDeployAction({ action, inputs }: ActionStep, made: MadeFiles): DeployCommand[] {
@@ -170,21 +174,21 @@ function readDeployAction({ action, inputs }: ActionStep, made: MadeFiles): Depl
   const paths = input(fileInput)
     .split(pathSeparator)
     .filter((path) => yamlPath.test(path));
-  return toDeployCommand(
-    paths.flatMap((path) => made.trace({ path, folder: undefined })),
-    input(nameInput),
-    inputs.prune === 'true',
-  );
+  const options = { 'with-registry-auth': input(loginInput) === 'true' || undefined };
+  const files = paths.flatMap((path) => made.trace({ path, folder: undefined }));
+  return toDeployCommand(files, input(nameInput), inputs.prune === 'true').map((found) => ({ ...found, options }));
 }
 
 /** Returns a script's deployments. For a file that the script makes itself, they have the files that it is made from. */
 export function findDeployCommands({ commands, actions }: Steps): DeployCommand[] {
   const made = new MadeFiles();
   const found: DeployCommand[] = [];
+  let context: string | undefined;
   for (const command of commands) {
+    context = findSelectedContext(command) ?? context;
     const deployments = readDeployCommand(command, made);
     if (deployments.length === 0) made.note(command);
-    found.push(...deployments);
+    found.push(...deployments.map((one) => ({ ...one, options: readScriptOptions(command, context) })));
   }
   return [...found, ...actions.flatMap((step) => readDeployAction(step, made))];
 }

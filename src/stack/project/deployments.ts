@@ -7,6 +7,7 @@ import { defaultComposeFile, findComposeFiles, findDeployCommands, strongestRewr
 import type { ProjectDisk } from './disk';
 import { baseName, pathParts, sharedEnd } from './disk';
 import { isForTests, subjectOf } from './names';
+import { joinOptions } from './script-options';
 import { joinLines } from './scripts/dialects';
 import { loadsDotEnv } from './scripts/dot-env';
 import type { RepositoryScripts, Script } from './scripts/repository-scripts';
@@ -14,7 +15,7 @@ import { isManual } from './scripts/repository-scripts';
 import { joinPath } from './scripts/shell';
 import { anyText, fitsPattern } from './scripts/variables';
 import { hasSwarmName } from './stack-file';
-import type { ProjectStack } from './types';
+import type { ProjectStack, SwarmSettings } from './types';
 
 export interface Deployment {
   readonly files: ProjectStack['files'];
@@ -29,6 +30,8 @@ export interface Deployment {
   readonly isVerbatim: boolean;
   readonly rewrite: WrittenPath['rewrite'];
   readonly prunes: boolean;
+  /** Undefined for a command in a manual. */
+  readonly options: SwarmSettings | undefined;
   /** True for `swarmscope deploy`. */
   readonly isOwn?: boolean | undefined;
   /** True if the script gives Docker the variables of `.env`. */
@@ -95,12 +98,14 @@ function joinDeployments(same: readonly Deployment[]): Deployment[] {
   const rewrite = strongestRewrite(same.map((deployment) => deployment.rewrite));
   const joined = { rewrite, isVerbatim: main.isVerbatim && !rewrite, loadsDotEnv: same.some((one) => one.loadsDotEnv) };
   const peers = same.filter(({ rank }) => rank === main.rank);
-  const prunes = peers.some((peer) => peer.prunes && (peer.name ?? main.name) === main.name);
+  const namesakes = peers.filter((peer) => (peer.name ?? main.name) === main.name);
+  const prunes = namesakes.some((peer) => peer.prunes);
+  const options = main.options && joinOptions(namesakes.flatMap((peer) => peer.options ?? []));
 
   const isRepeat = ({ name, script, isCertain }: Deployment) =>
     name !== undefined && name !== main.name && script === main.script && isCertain && !isManual(script);
   const repeats = new Map(peers.filter(isRepeat).map((peer) => [peer.name, { ...peer, ...joined, isRepeat: true }]));
-  return [{ ...main, ...joined, prunes, isOwn: peers.every((peer) => peer.isOwn) }, ...repeats.values()];
+  return [{ ...main, ...joined, prunes, options, isOwn: peers.every((peer) => peer.isOwn) }, ...repeats.values()];
 }
 
 interface Match {
@@ -127,6 +132,7 @@ function listDeployments(command: DeployCommand, matches: readonly Match[], scri
     isVerbatim,
     rewrite,
     prunes: command.prunes,
+    options: script.isManual ? undefined : command.options,
     isOwn: command.isOwn,
   };
   const isLoaded = scriptLoadsDotEnv(script);

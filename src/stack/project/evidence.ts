@@ -141,7 +141,7 @@ function weighEvidence(candidate: Candidate, isUnsure: boolean): StackEvidence {
     file: command?.script,
     isVerbatim,
     isRewritten: command?.rewrite === 'anything' || isTemplate,
-    ...(command?.isOwn && { isOwnDeployment: true }),
+    ...((command?.isOwn || command?.options) && { isOwnDeployment: command.isOwn === true }),
     ...(command?.loadsDotEnv && { loadsDotEnv: true }),
   };
 }
@@ -151,6 +151,7 @@ export const toProjectStack = (candidate: Candidate, name: string, isUnsure: boo
   isNameGuessed: name !== (candidate.deployed ?? candidate.matched)?.name,
   evidence: weighEvidence(candidate, isUnsure),
   prunes: (candidate.deployed ?? candidate.matched)?.prunes,
+  scriptOptions: (candidate.deployed ?? candidate.matched)?.options,
   files: candidate.files,
   variables: [],
 });

@@ -9,6 +9,7 @@ import { projectOfFile, projectOfFolder, stacksWithFiles } from './project';
 import { ProjectFileError } from './project-file';
 import { SearchLimitError } from './search';
 import type { Project, ProjectStack } from './types';
+import { keepSwarm } from './types';
 
 /** All paths are absolute. */
 export interface OpenRequest {
@@ -21,6 +22,8 @@ export interface OpenRequest {
   readonly exactFiles?: readonly string[];
   /** Chooses among a folder's stacks, or names the stack of the files. */
   readonly name?: string | undefined;
+  /** Leaves out the stacks of the project's other swarms. */
+  readonly swarm?: string | undefined;
   /** If true, `name` also chooses the stacks with that name in other swarms. */
   readonly includesNamesakes?: boolean;
   /** The folders of an editor's workspace. Their stacks exist beside the reported ones, also without a repository. */
@@ -62,7 +65,7 @@ export const isUnsure = ({ evidence, isNamed }: OpenedStack): boolean => evidenc
 /** Throws for a problem in a project file, and if a folder is above the search's limit. */
 export async function openProject(request: OpenRequest, disk: ProjectDisk): Promise<OpenedProject> {
   const { exactFiles = [], files = [], name, workspace = [] } = request;
-  const finder = new ProjectFinder(disk, workspace);
+  const finder = new ProjectFinder(disk, workspace, request.swarm);
   const skip = (error: unknown) => {
     if (!request.onError) throw error;
     request.onError(error);
@@ -201,14 +204,17 @@ class ProjectFinder {
   constructor(
     private readonly disk: ProjectDisk,
     private readonly workspace: readonly string[],
+    private readonly swarm: string | undefined,
   ) {}
 
   /** Without a project file, a file has a project only in a repository or in the workspace. */
   async around(file: string): Promise<Project | undefined> {
     const stated = await projectOfFile(file, this.disk, true);
     if (stated) {
-      if (!this.#byProjectFile.has(stated.file))
-        this.#byProjectFile.set(stated.file, stated.files ? stated : await projectOfFile(file, this.disk));
+      if (!this.#byProjectFile.has(stated.file)) {
+        const whole = stated.files ? stated : await projectOfFile(file, this.disk);
+        this.#byProjectFile.set(stated.file, whole && keepSwarm(whole, this.swarm));
+      }
       return this.#byProjectFile.get(stated.file);
     }
 
@@ -241,7 +247,8 @@ class ProjectFinder {
   }
 
   #search(folder: string): Promise<Project> {
-    const search = this.#searches.get(folder) ?? projectOfFolder(folder, this.disk);
+    const search =
+      this.#searches.get(folder) ?? projectOfFolder(folder, this.disk).then((found) => keepSwarm(found, this.swarm));
     this.#searches.set(folder, search);
     return search;
   }

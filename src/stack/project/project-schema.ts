@@ -2,7 +2,7 @@
 
 import * as z from 'zod/mini';
 import { byName, converted, documented, flag, mapping, oneOf, oneOrMany, optional, text } from '../yaml/shapes';
-import { projectVersion } from './types';
+import { contextName, projectVersion, webAddress } from './types';
 
 const noEngine =
   "a project file can't name an engine. Give --context or --host to the command, or name a context under swarms";
@@ -21,12 +21,10 @@ const path = converted(word, (written, refuse) => {
 });
 const paths = oneOrMany(z.nullable(path));
 
-const contextPattern = /^[a-z0-9][\w.+-]*$/i;
-const contextName = converted(word, (written, refuse) =>
-  contextPattern.test(written) ? written : refuse(`must be the name of a Docker context: ${noEngine}`),
+const context = converted(word, (written, refuse) =>
+  contextName.test(written) ? written : refuse(`must be the name of a Docker context: ${noEngine}`),
 );
 
-const webAddress = /^https?:\/\//i;
 const siteAddress = converted(word, (written, refuse) =>
   webAddress.test(written) && URL.canParse(written) ? written : refuse('must start with http:// or https://'),
 );
@@ -66,7 +64,7 @@ export const stackSchema = documented(
 const swarmSchema = documented(
   mapping(
     {
-      context: optional(contextName, 'Names the Docker context of a manager. The default is the name of the swarm.'),
+      context: optional(context, 'Names the Docker context of a manager. The default is the name of the swarm.'),
       url: optional(
         oneOrMany(siteAddress),
         'Gives one or more addresses of your sites, as the option --url does. Only a command that is given the context asks them.',
@@ -100,7 +98,7 @@ const keys = {
   ),
   swarms: optional(
     byName(z.nullable(swarmSchema)),
-    'Says how swarmscope deploy reaches each swarm, and with which options. The stacks without the key swarm belong to the swarm main. An option on the command line overrides a setting here.',
+    'Says how swarmscope deploy reaches each swarm, and with which options. The commands plan and doctor follow it too. The stacks without the key swarm belong to the swarm main. An option on the command line overrides a setting here.',
     { main: { context: 'prod', url: 'https://shop.example.com/', prune: true } },
   ),
   unsure: optional(

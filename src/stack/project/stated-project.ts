@@ -43,10 +43,11 @@ export function applyProjectFile(root: string, file: ProjectFile, searched: Foun
   };
 }
 
-/** The project file's settings for a swarm replace what a deploy script says. */
+/** Settings for a swarm show that `swarmscope deploy` sends its stacks, unless a script still gives them to Docker. */
 function followSettings(stack: ProjectStack, { swarms }: ProjectFile): ProjectStack {
   const settings = swarms.get(stack.swarm ?? mainSwarm);
   if (!settings) return stack;
+  if (stack.evidence.isOwnDeployment === false) return { ...stack, prunes: settings.prune ?? stack.prunes };
 
   const evidence = { ...stack.evidence, isOwnDeployment: true, isVerbatim: !stack.evidence.isRewritten };
   return { ...stack, evidence, prunes: settings.prune ?? (stack.evidence.isOwnDeployment && stack.prunes) };

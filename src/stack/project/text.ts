@@ -3,7 +3,8 @@ import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
 import { relativePath } from './disk';
 import { nameFromPath } from './names';
-import type { LeftOut, Project, ProjectStack } from './types';
+import { findSwarmSettings } from './script-options';
+import type { LeftOut, Project, ProjectStack, SwarmSettings } from './types';
 import { projectVersion, unknownSwarm } from './types';
 
 /** Of the files that come in crowds, only this many are named. */
@@ -30,10 +31,12 @@ export const yamlWord = (text: string): string => (plainWord.test(text) ? text :
 export function projectFileText({ stacks, isOneNode }: Project, folder: string): string {
   const sure = stacks.filter(({ evidence }) => evidence.level !== 'guessed');
   const unsure = stacks.filter((stack) => !sure.includes(stack));
+  const swarms = [...findSwarmSettings(sure)];
 
   const parts = [
     [`version: ${projectVersion}`],
     sure.length > 0 ? [stacksComment, 'stacks:', ...stackLines(sure, folder)] : [],
+    swarms.length > 0 ? [swarmsComment, 'swarms:', ...swarms.flatMap((entry) => swarmLines(...entry))] : [],
     unsure.length > 0 ? [unsureComment, 'unsure:', ...unsure.map((stack) => unsureLine(stack, sure, folder))] : [],
     isOneNode === undefined ? [] : [nodesComment, `nodes: ${isOneNode ? 1 : 'several'}`],
     [otherKeys],
@@ -44,6 +47,8 @@ export function projectFileText({ stacks, isOneNode }: Project, folder: string):
 const stacksComment = `\
 # The stacks of this repository, under the names that they have in the swarm. Paths are relative to this file.
 # The stacks without "swarm" run together.`;
+const swarmsComment = `\
+# How 'swarmscope deploy' reaches each swarm, as your scripts show. The stacks without "swarm" belong to main.`;
 const unsureComment = `\
 # Nothing shows that you deploy these files, so their problems are only doubts. Move them to "stacks", or exclude them.`;
 const nodesComment = '# With one node, no task can move away from its data.';
@@ -78,6 +83,13 @@ function stackLines(stacks: readonly ProjectStack[], folder: string): string[] {
       ...(swarm === undefined ? [] : [`    swarm: ${yamlWord(swarm)}${remark}`]),
     ];
   });
+}
+
+function swarmLines(swarm: string, settings: SwarmSettings): string[] {
+  const write = (value: SwarmSettings[keyof SwarmSettings]) =>
+    typeof value === 'object' ? `[${value.map(yamlWord).join(', ')}]` : value === true ? 'true' : yamlWord(`${value}`);
+
+  return [`  ${yamlWord(swarm)}:`, ...Object.entries(settings).map(([key, value]) => `    ${key}: ${write(value)}`)];
 }
 
 function unsureLine(stack: ProjectStack, sure: readonly ProjectStack[], folder: string): string {

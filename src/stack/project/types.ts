@@ -17,7 +17,7 @@ export interface StackEvidence {
   readonly isVerbatim?: boolean;
   /** True if another tool changes the files first. It may also write the files that they name. */
   readonly isRewritten?: boolean;
-  /** True if `swarmscope deploy` sends the files, as a script or the project file says. */
+  /** True if `swarmscope deploy` sends the files, as a script or the project file says. False if a script uses Docker. */
   readonly isOwnDeployment?: boolean | undefined;
   /** True if the deploy command gets the variables of `.env`. */
   readonly loadsDotEnv?: boolean;
@@ -30,6 +30,8 @@ export interface ProjectStack {
   readonly evidence: StackEvidence;
   /** True if its deploy command has `--prune`. Undefined if no command is known. */
   readonly prunes?: boolean | undefined;
+  /** The other options on which its deploy scripts agree. Undefined if no script is known. */
+  readonly scriptOptions?: SwarmSettings | undefined;
   /** Later files override earlier ones. */
   readonly files: readonly [string, ...string[]];
   /** The files with its variables: the project's, then its own, which wins. */
@@ -51,6 +53,9 @@ export interface SwarmSettings {
   readonly 'failure-action'?: 'pause' | 'rollback' | undefined;
 }
 
+export const contextName = /^[a-z0-9][\w.+-]*$/i;
+export const webAddress = /^https?:\/\//i;
+
 /** Marks a stack that can't run beside one of the main swarm, although nothing shows where it runs instead. */
 export const unknownSwarm = 'unknown';
 
@@ -59,6 +64,16 @@ export function inProjectOrder(stacks: readonly ProjectStack[]): ProjectStack[] 
   const rankOf = ({ evidence, swarm }: ProjectStack) =>
     evidence.level === 'guessed' ? 2 : Number(swarm !== undefined);
   return stacks.toSorted((a, b) => rankOf(a) - rankOf(b));
+}
+
+/** Leaves out the stacks that are known to run in another swarm, unless the project knows none in this one. */
+export function keepSwarm(project: Project, swarm: string | undefined): Project {
+  const isHere = (stack: ProjectStack) => stack.evidence.level !== 'guessed' && (stack.swarm ?? mainSwarm) === swarm;
+  const mayBeHere = (stack: ProjectStack) => stack.evidence.level === 'guessed' || stack.swarm === unknownSwarm;
+  if (![...project.stacks, ...project.neighbours].some(isHere)) return project;
+
+  const keep = (stacks: readonly ProjectStack[]) => [...stacks.filter(isHere), ...stacks.filter(mayBeHere)];
+  return { ...project, stacks: keep(project.stacks), neighbours: keep(project.neighbours) };
 }
 
 type WithFiles = { readonly files: readonly string[] };

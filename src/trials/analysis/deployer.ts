@@ -14,7 +14,7 @@ export async function followDeployer(read: ReadStack, complete: CompleteStack, r
 
   const needsVersions = isOwn && cluster?.services && !prepared;
   const versions = needsVersions ? await chooseVersions({ ...complete, stack, cluster }) : (prepared?.versions ?? []);
-  const prune = prepared?.prune ?? (opened.prunes || undefined);
+  const prune = prepared?.prune ?? trial.prune ?? (opened.prunes || undefined);
   return {
     ...complete,
     ...(prune !== undefined && { prune }),

@@ -15,6 +15,8 @@ export interface ShellCommand {
   readonly feeders: readonly ShellCommand[];
   /** The folder to which the script has changed. */
   readonly folder: string | undefined;
+  /** Its value of `DOCKER_CONTEXT`. */
+  readonly dockerContext?: string | undefined;
 }
 
 const keyword = /^(?:if|then|elif|else|while|until|do|time|[!{}]|export|local|readonly|declare)$/;
@@ -24,6 +26,7 @@ const shell = /^(?:ssh|(?:ba|z)?sh)$/;
 const dockerCommand = /\b(?:docker|podman)\S*\s/;
 const absolutePath = /^[/~*]/;
 const spaces = /\s+/;
+const contextVariable = 'DOCKER_CONTEXT';
 
 /** These bound the work for a script with loops in loops, scripts in scripts, or an endless pipe. */
 const maxRepeatedStatements = 20_000;
@@ -162,7 +165,10 @@ export class ShellReader {
     const inputs = expand(statement.inputs);
     const outputs = expand(statement.outputs);
     const prints = printer.test(program) && !feedsShell;
-    const command = { words: prints ? [program] : [program, ...args], inputs, outputs, feeders, folder: this.folder };
+    const words = prints ? [program] : [program, ...args];
+    const own = all.slice(0, start).map((word) => assignment.exec(word) ?? []);
+    const dockerContext = own.find(([, name]) => name === contextVariable)?.[3] ?? this.variables.get(contextVariable);
+    const command = { words, inputs, outputs, feeders, folder: this.folder, dockerContext };
     this.commands.push(command);
     this.#changeFolder(program, args.at(-1));
 
