@@ -94,8 +94,50 @@ it('only a service that others wait to complete becomes a job', async () => {
   const { services, losses } = await convert(stack({ web, setup: 'restart: "no"', db: '' }));
 
   expect(services.setup.deploy).toEqual({ mode: 'replicated-job', restart_policy: { condition: 'none' } });
-  expect([services.db, services.web]).toEqual([{ image: 'acme/app' }, { image: 'acme/app' }]);
-  expect(losses).toContain('web: A swarm ignores "depends_on"');
+  expect([services.db, services.web]).toEqual([{ image: 'acme/app' }, { image: 'acme/app', depends_on: ['setup'] }]);
+  expect(losses).not.toContain('depends_on');
+});
+
+const afterSetup = '{setup: {condition: service_completed_successfully}}';
+
+it.each<[string, Record<string, string>, Record<string, string[]>]>([
+  ['nothing without a job', { web: 'depends_on: [db]', db: '' }, {}],
+  [
+    'a job, and all that the job needs',
+    { web: `depends_on: ${afterSetup}`, setup: 'depends_on: {db: {condition: service_healthy}}', db: '' },
+    { web: ['setup'], setup: ['db'] },
+  ],
+  ['nothing of a job that nobody waits for', { setup: 'deploy: {mode: replicated-job}, depends_on: [db]', db: '' }, {}],
+  [
+    'no job that may fail',
+    { web: 'depends_on: {setup: {condition: service_completed_successfully, required: false}}', setup: '' },
+    {},
+  ],
+  [
+    'a job for all that share an anchor',
+    { web: `depends_on: &first ${afterSetup}`, api: 'depends_on: *first', setup: '' },
+    { web: ['setup'], api: ['setup'] },
+  ],
+  [
+    'for each sharer of an anchor what concerns it',
+    { api: 'depends_on: &base [db]', setup: 'depends_on: *base', web: `depends_on: ${afterSetup}`, db: '' },
+    { web: ['setup'], setup: ['db'] },
+  ],
+  [
+    'for each sharer of an anchor what concerns it, if the job defines that',
+    { setup: 'depends_on: &base [db]', api: 'depends_on: *base', web: `depends_on: ${afterSetup}`, db: '' },
+    { web: ['setup'], setup: ['db'] },
+  ],
+  [
+    'a job under its new name',
+    { web: 'depends_on: {set.up: {condition: service_completed_successfully}}', 'set.up': '' },
+    { web: ['set-up'] },
+  ],
+])('"depends_on" keeps %s', async (_, written, expected) => {
+  const { services } = await convert(stack(written));
+  const kept = Object.keys(services).filter((name) => services[name].depends_on);
+
+  expect(Object.fromEntries(kept.map((name) => [name, services[name].depends_on]))).toEqual(expected);
 });
 
 it.each(['environment: [TO=store]', 'env_file: web.env', 'links: ["db:store"]', 'volumes: ["./site:/site"]'])(

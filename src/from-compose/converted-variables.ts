@@ -126,6 +126,6 @@ async function requireDotEnv(
   const lacking = [...own.keys()].filter((name) => own.get(name) !== complete.get(name));
   if (lacking.length > 0)
     throw new Error(
-      `${definitionsKey}.${lacking[0]} needs variables of ${toAbsolutePath(place.folder, '.env')}. Give that file as the stack's variables, as with --variables .env, or set them yourself`,
+      `${definitionsKey}.${lacking[0]} needs variables of ${toAbsolutePath(place.folder, '.env')}. Give that file with --variables .env or under "variables" in swarmscope.yml, or set them yourself`,
     );
 }

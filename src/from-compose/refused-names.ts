@@ -40,6 +40,8 @@ export function renameServices(draft: Draft): void {
 
     draft.yaml.move(['services', name], ['services', valid]);
     draft.commit();
+    draft.changeItems('depends_on', (item) => (item === name ? valid : item));
+    draft.commit();
     draft.changes.add(['services', name], say('A swarm refuses this name, so it is called "{0}".', valid));
     draft.renamed.set(name, valid);
     if (hasAlias) draft.routine.add(['services', name, 'aliases'], ['aliases', name]);

@@ -7,7 +7,7 @@ import { isRouteLabel } from '../stack/fixes/labels';
 import { toItems } from '../stack/fixes/yaml/editor';
 import { baseName } from '../stack/project/disk';
 import { readPairs } from '../stack/proxies/pairs';
-import type { YamlMap, YamlValue } from '../stack/yaml/values';
+import type { YamlMap } from '../stack/yaml/values';
 import { isMap } from '../stack/yaml/values';
 import { findCalledServices } from './called';
 import type { Draft } from './draft';
@@ -49,23 +49,64 @@ export async function convertRestarts(draft: Draft, oneOffs: readonly string[]):
     if (condition) setPolicy(draft, name, condition);
   }
 
+  convertDependencies(draft);
+}
+
+function listDependencies(draft: Draft, service: string) {
+  const written = draft.yaml.get(['services', service, 'depends_on']);
+  const entries = isMap(written) ? Object.entries(written) : toItems(written).map((name) => [name, null] as const);
+
+  return entries.map(([name, wait]) => {
+    const { condition, required } = isMap(wait) ? wait : ({} as YamlMap);
+    return { name: draft.resolve(name), condition: condition || 'service_started', isRequired: required !== false };
+  });
+}
+
+/** Returns the services that another one waits for, with this condition. */
+function findAwaited(draft: Draft, condition: string): Set<string> {
+  const dependencies = draft.names().flatMap((service) => listDependencies(draft, service));
+  return new Set(dependencies.filter((one) => one.condition === condition).map(({ name }) => name));
+}
+
+/** Keeps what `swarmscope deploy` follows: a service's dependencies on jobs, and all dependencies of such a job. */
+function convertDependencies(draft: Draft): void {
+  const { yaml } = draft;
+  const names = draft.names();
+  const isJob = (name: string) => draft.resolve(yaml.get(['services', name, 'deploy', 'mode'])).endsWith('-job');
+  const listNeeded = (service: string) =>
+    listDependencies(draft, service).flatMap(({ name, isRequired }) =>
+      isRequired && names.includes(name) ? name : [],
+    );
+
+  const awaitedJobs = new Set(names.flatMap(listNeeded).filter(isJob));
+  const kept = new Map(
+    names.flatMap((name) => {
+      const needed = listNeeded(name).filter((other) => awaitedJobs.has(name) || awaitedJobs.has(other));
+      return needed.length > 0 ? [[name, needed]] : [];
+    }),
+  );
+
   for (const path of draft.pathsOf('depends_on')) {
+    if (path[0] === 'services' && kept.has(String(path[1]))) continue;
+
     yaml.remove(path);
     draft.losses.add(
       path,
       say('A swarm ignores "depends_on". All services start at the same time, and start again when they fail.'),
     );
   }
-}
 
-/** Returns the services that another one waits for, with this condition. */
-function findAwaited(draft: Draft, condition: string): Set<string> {
-  const waits = draft.names().flatMap((name): [YamlValue, YamlValue][] => {
-    const dependencies = draft.yaml.get(['services', name, 'depends_on']);
-    return isMap(dependencies) ? Object.entries(dependencies) : toItems(dependencies).map((one) => [one, null]);
-  });
-  const matching = waits.filter(([, wait]) => ((isMap(wait) && wait.condition) || 'service_started') === condition);
-  return new Set(matching.map(([name]) => draft.resolve(name)));
+  for (const [name, needed] of kept) {
+    const path = ['services', name, 'depends_on'];
+    yaml.set(path, needed);
+    draft.changes.add(
+      path,
+      say(
+        '"depends_on" keeps only {0}. swarmscope deploy waits for that, but docker stack deploy doesn’t.',
+        needed.join(', '),
+      ),
+    );
+  }
 }
 
 function makeJob(draft: Draft, name: string): void {

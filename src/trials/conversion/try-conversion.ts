@@ -92,7 +92,8 @@ async function planConversion(
   { disk, trial }: ConversionRequest,
   afterTrial: TrialRequest['afterTrial'],
 ): Promise<readonly Judgement[]> {
-  const evidence = { level: 'stated', source: 'argument', isVerbatim: true } as const;
+  // The last step deploys with `swarmscope deploy`.
+  const evidence = { level: 'stated', source: 'argument', isVerbatim: true, isOwnDeployment: true } as const;
   const opened: OpenedStack = { name: stack, evidence, files: [output], variables: [] };
   const texts = new Map([...literalFiles, [output, text]]);
   const files = {
