@@ -68,7 +68,7 @@ export async function outcomeOf(
         if (warning.level !== 'note' && warning.level !== 'failure') warnings.push({ ...warning, service: name });
       continue;
     }
-    const end = waiting?.state === 'pending' ? undefined : await firstEnd(trial, rollout);
+    const end = waiting?.state === 'pending' ? undefined : await firstEnd(trial, service, rollout);
     const { code, message, evidence } = problem ?? unready(service, state);
     const cause = end?.message ?? waiting?.message;
     (problem || end ? failures : unfinished).push({
@@ -110,8 +110,12 @@ function unready({ Spec: { Name }, UpdateStatus }: Service, { reason }: ServiceS
 }
 
 /** Returns the error of a rollout's first ended task that is still in the history, or else the first recorded error. */
-async function firstEnd(trial: TrialCluster, { tasks = [] }: Partial<Rollout> = {}): Promise<Failure['end']> {
+async function firstEnd(trial: TrialCluster, { JobStatus }: Service, rollout?: Rollout): Promise<Failure['end']> {
   const { store } = trial.swarm;
+  // The copy may repeat a job's earlier run while the new one waits for its prerequisites.
+  const isOfEarlierRun = ({ id }: { readonly id: string }) =>
+    (store.get('task', id)?.JobIteration?.Index ?? Infinity) < (JobStatus?.JobIteration?.Index ?? 0);
+  const tasks = rollout?.tasks.filter((task) => !isOfEarlierRun(task)) ?? [];
   const ended = tasks.filter(({ states }) => /^(failed|rejected|complete)$/.test(states.at(-1)!.state));
   const failed = ended.filter(({ error }) => error);
   const task = [...failed, ...ended].map(({ id }) => store.get('task', id)).find(Boolean);
