@@ -27,6 +27,7 @@ import { adviseCorrection } from '../trials/report/correction';
 import { isTroubled } from '../trials/report/unsure';
 import { engineOf, engineVersionOf } from './arguments';
 import { clusterOf } from './chosen-cluster';
+import { describeError } from './engine-error';
 import { readIgnoredCodes } from './explain/codes';
 import type { OpenedArguments } from './open';
 import { machineFiles } from './open';
@@ -65,7 +66,8 @@ export interface ReadInputs extends Pick<StackFiles, 'read' | 'stdin'> {
   readonly variables: VariableFiles;
 }
 
-export const missingHelp = 'Give variables with --variables FILE. To go on with examples, add --assume.\n';
+export const missingHelp =
+  'Give variables with --variables FILE, or under "variables" in swarmscope.yml. To go on with examples, add --assume.\n';
 
 /** Turns a command's options into the request for a trial. Throws if the swarm or a named file can't be read. */
 export async function readRequest(opened: OpenedArguments, values: TrialValues, known?: ReadInputs) {
@@ -194,7 +196,7 @@ export async function printTrial({ format }: TrialValues, attempt: () => Promise
     return status;
   } catch (error) {
     if (isUsageError(error)) throw error;
-    printError((error as Error).message);
+    printError(describeError(error));
     return unreadable;
   }
 }

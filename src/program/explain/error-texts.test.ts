@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { EngineApiError } from '../../client/transport';
 import { diagnose, readObservation } from '../../diagnosis';
 import { testSwarm } from '../../diagnosis/testing/swarm';
 import { english } from '../../formats/message';
+import { causesOfError } from '../../rules/codes';
 import { causes } from '../../rules/list';
 import { symptoms } from '../../rules/symptoms';
 import { crashLoop } from '../../rules/tasks/crash-loop';
@@ -9,6 +11,10 @@ import { repeatedError } from '../../rules/tasks/repeated-error';
 import { taskFailed } from '../../rules/tasks/task-failed';
 import { sampleTexts } from '../../rules/testing/sample-texts';
 import { judge } from '../../trials/connections/logs/testing/judge';
+import { reportOfPlan } from '../../trials/report/of-plan';
+import { planWith } from '../../trials/report/testing/plans';
+import { reportText } from '../../trials/report/text';
+import { describeError } from '../engine-error';
 import { run } from '../testing/run';
 import { explain } from './command';
 
@@ -33,6 +39,25 @@ describe('each error text of each cause', () => {
   it('leads explain to its cause', async () => {
     for (const { cause, text } of samples)
       expect.soft((await run(explain, '--', text)).out, text).toContain(cause.page.title);
+  });
+
+  it('is never printed raw when the engine refuses a request, in a plan or in a deployment', () => {
+    const answers = samples.map(({ text }) => `rpc error: code = InvalidArgument desc = ${text}`);
+    const known = answers.filter((answer) => causesOfError(answer).length > 0);
+    expect(known.length).toBeGreaterThan(0.9 * answers.length);
+
+    for (const answer of known) {
+      const refusal = `failed to create service shop_web: Error response from daemon: ${answer}`;
+      const planned = reportText(reportOfPlan(planWith({ refusal }), {}));
+      const hasRemedy = (printed: string) =>
+        causesOfError(answer).some(({ page }) => printed.includes(page.fix.replaceAll('`', '').slice(0, 40)));
+
+      for (const printed of [planned, describeError(new EngineApiError(400, answer))]) {
+        expect.soft(printed).not.toMatch(/rpc error|response from daemon/);
+        expect.soft(hasRemedy(printed), printed).toBe(true);
+      }
+    }
+    expect(describeError(new EngineApiError(500, 'rpc error: code = Unknown desc = odd'))).toBe('odd');
   });
 
   it('leads from a failed task to its cause', async () => {

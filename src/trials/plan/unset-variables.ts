@@ -2,6 +2,7 @@
 
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { giveVariable } from '../../rules/variables/emptied-value';
 import { emptiedVariables, isFreeText } from '../../stack/change/unset-uses';
 import type { LoadedStack } from '../../stack/compose/load';
 import { loadStack } from '../../stack/compose/load';
@@ -10,6 +11,8 @@ import { lookupIn } from '../../stack/compose/template';
 import { beforeDeploy } from '../../stack/deploy/read';
 import type { OpenVariable } from '../complete/fitting/variables';
 import { openVariables } from '../complete/fitting/variables';
+
+const giveVariables = say('Export them, or give their file with --variables or under "variables" in swarmscope.yml.');
 
 type Environment = Readonly<Record<string, string>>;
 
@@ -61,7 +64,10 @@ export async function variablesCausingRefusal(
   }
   const names = causes.map(({ name }) => name).join(', ');
   if (names === '') return undefined;
-  return causes.length === 1
-    ? say('The variable {0} isn’t set. docker stack deploy doesn’t read .env.', names)
-    : say('The variables {0} aren’t set. docker stack deploy doesn’t read .env.', names);
+
+  const fact =
+    causes.length === 1
+      ? say('The variable {0} isn’t set. docker stack deploy doesn’t read .env.', names)
+      : say('The variables {0} aren’t set. docker stack deploy doesn’t read .env.', names);
+  return say('{0} {1}', [fact], [causes.length === 1 ? giveVariable : giveVariables]);
 }
