@@ -1,7 +1,9 @@
 // Reduces the changed fields of a service to what differs in them. Reports and the editor word the result.
+import { isEqual } from 'es-toolkit/predicate';
 import { groupBy } from '../../formats/collections';
 import type { FieldChange } from '../compare/compare-stack';
 import { formatValue } from '../compare/format-value';
+import { isVersionOf } from '../releases/versions';
 import type { Path, YamlValue } from '../yaml/values';
 import { isList, isMap } from '../yaml/values';
 import { findFileKey } from './file-keys';
@@ -20,9 +22,13 @@ export const earlierSuffix = '-before';
 
 /** Returns what differs in the fields of one service. No invented name is among it. */
 export function showFields(fields: readonly FieldChange[]): ShownChange[] {
-  const earlier = fields.filter(({ path, old }) => renewableKeys.has(path[0]) && sourceOf(old).endsWith(earlierSuffix));
+  const earlier = fields.filter(({ path, old }) => renewableKeys.has(path[0]) && old !== undefined);
   const renews = ({ path, new: now }: FieldChange, former: FieldChange) =>
-    now !== undefined && path[0] === former.path[0] && targetOf(now) === targetOf(former.old);
+    now !== undefined &&
+    path[0] === former.path[0] &&
+    (sourceOf(former.old).endsWith(earlierSuffix)
+      ? targetOf(now) === targetOf(former.old)
+      : isNextVersion(now, former.old));
 
   const changes = fields.flatMap((field): ShownChange | ShownChange[] => {
     if (earlier.some((former) => renews(field, former))) return { path: field.path, renewed: sourceOf(field.new) };
@@ -59,6 +65,16 @@ const renewableKeys: ReadonlySet<unknown> = new Set(['image', 'configs', 'secret
 
 const sourceOf = (value: YamlValue | undefined): string => String(isMap(value) ? value.source : value);
 const targetOf = (value: YamlValue | undefined) => (isMap(value) ? (value.target ?? value.source) : undefined);
+
+/** A comparison gives the running version its name in the swarm, such as `shop_site`, and the next one its key. */
+function isNextVersion(now: YamlValue, old: YamlValue | undefined): boolean {
+  if (!isMap(old)) return false;
+
+  const key = sourceOf(now);
+  const name = sourceOf(old);
+  const isSameUse = isEqual({ target: key, ...(isMap(now) && now), source: name }, old);
+  return isSameUse && name.includes(`_${key}`) && isVersionOf(name.slice(name.lastIndexOf(`_${key}`) + 1), key);
+}
 
 const commandKeys: ReadonlySet<unknown> = new Set(['command', 'entrypoint', 'test']);
 
