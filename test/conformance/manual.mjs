@@ -28,7 +28,7 @@ const inputs = {
 /** Returns a page's examples. Each is a list of commands with the output that the page shows. */
 function examplesOf(page) {
   const text = fs.readFileSync(path.join(root, page), 'utf8');
-  const fence = /^```(\w*)\n([\s\S]*?)^```/gm;
+  const fence = /^```(\w*).*\n([\s\S]*?)^```/gm;
   const blocks = [...text.matchAll(new RegExp(`${fence.source}|(?<=\\n\\n)(?: {4}.*\\n|\\n(?= {4}))+`, 'gm'))]
     .filter(([, language]) => [undefined, 'sh', 'console'].includes(language))
     .map(([indented, , fenced]) => (fenced ?? indented.replace(/^ {4}/gm, '')).trim())
@@ -106,10 +106,15 @@ const preparations = {
   },
 };
 
+/** Matches a block that the reader saves under the name after `file=`. */
+const savedFile = /^```\w+ file=(\S+)\n([\s\S]*?)^```/gm;
+
 async function runPage(page, examples) {
   const { cwd, env } = sandbox(path.basename(page, '.md'));
   fs.copyFileSync(path.join(base, 'prod.json'), path.join(cwd, 'prod.json'));
   preparations[page]?.({ cwd, env });
+  for (const [, file, text] of fs.readFileSync(path.join(root, page), 'utf8').matchAll(savedFile))
+    fs.writeFileSync(path.join(cwd, file), text);
 
   const started = [];
   for (const example of examples) {
