@@ -2,6 +2,7 @@
 import type { Service, ServiceSpec } from '../api';
 import type { EngineClient } from '../client/engine-client';
 import { isRunning } from '../observation/observation';
+import type { Problem } from '../problems/problem';
 import { imageOf, mayComplete } from '../stack/change/specs';
 import type { ClusterView } from '../stack/checks';
 import { isPredefined } from '../stack/compare/predefined';
@@ -103,6 +104,13 @@ export function isOneShot(service: Service, { tasks = [] }: ClusterView): boolea
   const own = tasks.filter(({ ServiceID }) => ServiceID === service.ID);
   const hasCompleted = !own.some(isRunning) && own.some(({ Status }) => Status.State === 'complete');
   return runsOnce(service.Spec) || (mayComplete(service) && hasCompleted);
+}
+
+/** A rollback runs no job, so a job that has failed before says nothing about its result. */
+export function isAboutEarlierJob({ details, state }: Release, { services = [], subject }: Problem): boolean {
+  const names = [...services, ...(subject ? [subject.name] : [])];
+  const isJob = (name: string) => state.some((spec) => spec.Name === name && runsOnce(spec));
+  return details.restores !== undefined && names.length > 0 && names.every(isJob);
 }
 
 /** Each write runs a job again, so a job keeps its present spec, and one that is gone stays away. */

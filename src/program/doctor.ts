@@ -40,7 +40,7 @@ import { swarmData } from '../trials/report/swarm-json';
 import { reportText } from '../trials/report/text';
 import { parseDurationOption } from './arguments';
 import { clusterOf } from './chosen-cluster';
-import { readProjectSilences } from './doctor-project';
+import { readProjectSilences, readWaitTarget } from './doctor-project';
 import { waitWithProgress } from './doctor-wait';
 import { readIgnoredCodes } from './explain/codes';
 import { readGate } from './gate';
@@ -89,19 +89,16 @@ export async function doctor(args: readonly string[]): Promise<number> {
       return time;
     },
   );
-  const urls = [...new Set(values.url)].map(parseSiteUrl);
-  if (!values.wait && urls.length > 0) throw new UsageError('--url needs --wait');
-  if (values.wait && stack === undefined) throw new UsageError('--wait needs the name of a stack');
+  if (!values.wait && values.url) throw new UsageError('--url needs --wait');
   if (values.wait && (values.probe || values['what-if'] || values.cluster !== undefined))
     throw new UsageError("--wait can't be combined with --cluster, --what-if or --probe");
   try {
     const limits = { timeout, minUptime, gracePeriod };
-    const work =
-      values.wait && stack !== undefined
-        ? wait(values, stack, urls, { ...limits, gate, ignored })
-        : examine(values, stack).then(
-            async (found) => found && judgeSwarm(await markIgnored(found, ignored), gate, stack),
-          );
+    const work = values.wait
+      ? wait(values, stack, { ...limits, gate, ignored })
+      : examine(values, stack).then(
+          async (found) => found && judgeSwarm(await markIgnored(found, ignored), gate, stack),
+        );
     const judged = await work.finally(() => showProgress());
     if (!judged) return 130;
 
@@ -118,11 +115,12 @@ export async function doctor(args: readonly string[]): Promise<number> {
 
 async function wait(
   values: Values,
-  stack: string,
-  urls: readonly URL[],
+  name: string | undefined,
   settings: WaitLimits & Pick<WaitSettings, 'gate' | 'ignored'>,
 ): Promise<JudgedSwarm> {
-  const options = { ...settings, isSilenced: await readProjectSilences(stack), progressDetail: 'all' } as const;
+  const { stack, urls: addresses } = await readWaitTarget(values, name);
+  const urls = [...new Set(addresses)].map(parseSiteUrl);
+  const options = { ...settings, isSilenced: await readProjectSilences(stack, values), progressDetail: 'all' } as const;
   return withSwarm(values, (client) => waitWithProgress(client, stack, values, urls, options));
 }
 
@@ -142,7 +140,7 @@ async function examine(values: Values, stack: string | undefined): Promise<Exami
       await whileTrying(() => connectionsIn({ cluster, stack, host: nodeTimers })),
     );
     const problems = await withTriedRepairs({ problems: found.problems, cluster, host: nodeTimers });
-    const report = await markSilenced({ ...found, problems }, await readProjectSilences(stack, cluster));
+    const report = await markSilenced({ ...found, problems }, await readProjectSilences(stack, values, cluster));
     return toShown(values['what-if'] ? await addWhatIf(report, async () => cluster, stack) : report, cluster);
   }
   const { swarm, diagnosis } = await withSwarm(values, async (client) => {
@@ -155,7 +153,7 @@ async function examine(values: Values, stack: string | undefined): Promise<Exami
     };
   });
 
-  let report = await markSilenced(diagnosis, await readProjectSilences(stack, swarm));
+  let report = await markSilenced(diagnosis, await readProjectSilences(stack, values, swarm));
   if (values['what-if']) report = await addWhatIf(report, () => withSwarm(values, readCluster), stack);
   return toShown(values.probe ? await addProbe(report, swarm, values) : report, swarm);
 }

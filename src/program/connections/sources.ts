@@ -104,7 +104,7 @@ export async function connectionsOfSwarm(
   return {
     source: 'swarm',
     stacks: stack === undefined ? undefined : [stack],
-    connections: hasFailure ? await withdrawSilenced(tried, await readProjectSilences(stack, cluster)) : tried,
+    connections: hasFailure ? await withdrawSilenced(tried, await readProjectSilences(stack, values, cluster)) : tried,
     services: (cluster.services ?? []).map((service) => ({ name: service.Spec.Name, stack: stackOf(service) })),
     refused: [],
     failures: [],

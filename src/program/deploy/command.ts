@@ -1,7 +1,6 @@
 // `swarmscope deploy`: reads the command line, opens the swarm, and deploys or rolls back until a signal comes.
 import os from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { messageOf } from '../../api/errors';
 import type { OwnRecord } from '../../deploy/recording';
 import type { RollbackTarget } from '../../deploy/rollback';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
@@ -9,6 +8,7 @@ import type { SwarmSettings } from '../../stack/project/types';
 import { idleAcceptances } from '../../trials/judge/acceptance';
 import { parseDurationOption } from '../arguments';
 import { parseSiteUrl } from '../doctor-sites';
+import { describeError } from '../engine-error';
 import { readIgnoredCodes } from '../explain/codes';
 import { readGate } from '../gate';
 import { printHelp } from '../options/help';
@@ -43,7 +43,7 @@ export async function deploy(args: readonly string[]): Promise<number> {
     return await withRun(values, own, (run) => rollBack(run, { stack, to, gate: run.gate, urls: run.urls, isAgreed }));
   } catch (error) {
     if (isUsageError(error)) throw error;
-    printError(messageOf(error));
+    printError(describeError(error));
     return 2;
   }
 }

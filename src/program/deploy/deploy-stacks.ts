@@ -1,5 +1,4 @@
 // Deploys the stacks of a request. Each is sent once the tasks of the one before run, and all are watched together.
-import { messageOf } from '../../api/errors';
 import type { EndedRelease, Session } from '../../deploy/deploy';
 import { isOutdatedPlan } from '../../deploy/recording';
 import type { FileRelease } from '../../deploy/release';
@@ -7,6 +6,7 @@ import { defaultGate } from '../../problems/gate';
 import { SharedReading } from '../../trials/doctor/shared-reading';
 import type { JudgedPlan } from '../../trials/plan/plan';
 import { askSite } from '../doctor-sites';
+import { describeError } from '../engine-error';
 import { printError } from '../usage';
 import { getConsent } from './consent';
 import type { LoadedStacks } from './plan';
@@ -104,7 +104,7 @@ async function sendInTurn(run: Run, session: Session, planned: readonly Planned[
         isStopped = true;
         if (isOutdatedPlan(error)) outdated = error;
         else {
-          printError(messageOf(error));
+          printError(describeError(error));
           results.push({ stack: one.release.stack, urls: [], outcome: 'stopped' });
         }
       });
@@ -139,7 +139,7 @@ async function offerWayBack(run: Run, result: Result): Promise<void> {
 async function takeBack(run: Run, { stack, record, urls }: Result, isAgreed: boolean): Promise<void> {
   const request = { stack, to: 'before-failure', own: record?.number, gate: defaultGate, isAgreed, urls } as const;
   await rollBack(run, request).catch((error: unknown) => {
-    printError(messageOf(error));
+    printError(describeError(error));
     tell(`To take the deployment of ${stack} back, run:`, `  ${rollbackCommand(run, stack)}`);
   });
 }

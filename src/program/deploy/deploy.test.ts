@@ -161,11 +161,53 @@ it('an edited secret is rolled out, unless a database would keep its old passwor
   const rotated = await start('--yes', '-c', 's.yml', 'shop');
   expect([rotated.status, rotated.out]).toEqual([0, expect.stringContaining('shop_key_v2')]);
   expect(rotated.out).not.toContain('another order');
+  expect(rotated.out).toContain('secrets: new contents in key');
 
   fs.writeFileSync(`${folder}/password`, 'two');
   const stopped = await start('--yes', '-c', 's.yml', 'shop');
   expect([stopped.status, stopped.out]).toEqual([1, expect.stringContaining('keeps the old password')]);
   expect((await start('--yes', '-c', 's.yml', 'shop', '--accept', 'first-start-password')).status).toBe(0);
+});
+
+it('a refusal names its remedy, and not the engine’s error', async () => {
+  const { folder, start, release, writes } = await openSwarm({ key: '' });
+  await release(pair(1), '--yes');
+  for (const services of [{ a: pair(1).a }, { a: pair(2).a }])
+    expect((await release(services, '--yes')).out).toMatch(/shop_b.*--prune/);
+
+  for (const image of ['acme/a:$NOT_SET', `acme/a:\${NOT_SET:?}`, `acme/a:\${NOT_SET:-7}`]) {
+    const { status, out } = await release({ a: { image } }, '--yes');
+    expect([status, out]).toEqual([1, expect.stringMatching(/NOT_SET.*--variables or\s+under\s+"variables"/s)]);
+  }
+
+  const stack = { services: { a: { ...pair(2).a, secrets: ['key'] } }, secrets: { key: { file: 'key' } } };
+  fs.writeFileSync(`${folder}/s.yml`, JSON.stringify(stack));
+  const { status, out, err } = await start('--yes', '-c', 's.yml', 'shop');
+  expect([status, out, writes]).toEqual([1, expect.stringContaining('The file "key" is empty'), []]);
+  expect(out + err).not.toMatch(/rpc error|larger than 0|may already be deployed/);
+});
+
+it('a failed migration leaves its service alone, fails no rollback, and doesn’t stop its correction', async () => {
+  const { release, images } = await openSwarm();
+  const migrating = (tag: number, script: string) => ({
+    a: { ...pair(tag).a, depends_on: ['migrate'] },
+    migrate: {
+      ...database(17),
+      image: 'alpine',
+      command: ['sh', '-c', `cd /var/lib/postgresql/data; ${script}`],
+      deploy: { ...database(17).deploy, mode: 'replicated-job', restart_policy: { condition: 'none' } },
+    },
+  });
+  // The plan can't know what an earlier release has left in the volume.
+  await release(migrating(1, 'touch bad'), '--yes');
+
+  const script = 'if [ -f bad ]; then echo "error: bad $$(echo swor | rev)"; exit 1; fi';
+  const failed = await release(migrating(2, script), '--yes', '--show-values', '--failure-action', 'rollback');
+  expect([failed.status, await images()]).toEqual([1, ['acme/a:1', 'alpine:latest']]);
+  expect(failed.out).toContain('error: bad rows');
+  expect(failed.err).toContain('shop is back at release 1');
+
+  expect((await release(migrating(2, 'true'), '--yes')).status).toBe(0);
 });
 
 it('without the registry, an unchanged image keeps its digest and its tasks', async () => {

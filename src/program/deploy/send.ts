@@ -5,12 +5,13 @@ import type { EndedRelease, Session, WaitRequest } from '../../deploy/deploy';
 import { deployRelease } from '../../deploy/deploy';
 import type { OwnRecord } from '../../deploy/recording';
 import type { Release } from '../../deploy/release';
+import { isAboutEarlierJob } from '../../deploy/rollback';
 import { outcomeOf } from '../../deploy/wait';
 import type { WatchedService } from '../../diagnosis/wait';
 import { english } from '../../formats/message';
 import { shortList } from '../../observation/swarm-problem';
 import type { Judgement } from '../../problems/judgement';
-import { causesOfError } from '../../rules/codes';
+import { explainEngineError } from '../../rules/engine-errors';
 import { describeRecord } from '../../stack/releases/words';
 import type { JudgedSwarm } from '../../trials/doctor/judged';
 import type { SharedReading } from '../../trials/doctor/shared-reading';
@@ -52,7 +53,7 @@ export async function deployWithOutput(run: Run, confirmed: ConfirmedRelease): P
   const { values, signal, open } = run;
   const { session, release, change, reading } = confirmed;
   const { stack } = release.history;
-  const readSilences = once(() => readProjectSilences(stack));
+  const readSilences = once(() => readProjectSilences(stack, values));
   let own: OwnRecord | undefined;
   let judged: JudgedSwarm | undefined;
 
@@ -112,7 +113,7 @@ function awaitServices(
     only,
     reading,
     progressDetail: values.quiet ? 'none' : values.verbose ? 'all' : 'brief',
-    isSilenced: async (problem) => (await readSilences())(problem),
+    isSilenced: async (problem) => isAboutEarlierJob(release, problem) || (await readSilences())(problem),
     onPoll(services, verdict) {
       if (isOverwritten(services)) throw new Error('another client has changed the stack');
       if (!only && verdict.services.every(isRunning)) onRunning?.();
@@ -146,10 +147,8 @@ function explainStop({ values }: Run, { sent, failed, unsent, conflicts }: Appli
 
   for (const { name } of conflicts) printError(`${name} has changed since the plan, so nothing more is written`);
   for (const { step, error } of failed) {
-    const why = values['show-values'] ? messageOf(error) : shownRefusal(messageOf(error));
-    const [cause] = causesOfError(messageOf(error));
+    const why = explainEngineError(messageOf(error), values['show-values'] ? undefined : shownRefusal);
     printError(`failed to ${step.action} ${step.name}: ${why}`);
-    if (cause) tell(`${cause.page.title}. ${cause.page.fix.replaceAll('`', '')} [${cause.code}]`);
   }
   tell(`Written: ${names(sent)}.`, `Not sent: ${names(unsent)}.`);
 }

@@ -1,9 +1,6 @@
 import * as shared from './shared';
 import type { Command } from './types';
 
-// An option with a default would override the project file.
-const { default: usualResolution, ...resolveImage } = shared.resolveImage;
-
 export const deploy = {
   summary: 'Plan a deployment, send it, wait for it, and take it back if it fails',
   synopsis: '--context NAME [OPTIONS] [FOLDER | STACK.yml...]',
@@ -17,7 +14,7 @@ export const deploy = {
     ...shared.oneStack,
     images: shared.images,
     prune: { group: 'stacks', takesBoolean: true, text: 'Remove the services that the files no longer have' },
-    'resolve-image': { ...resolveImage, text: `${resolveImage.text} (default ${usualResolution})` },
+    'resolve-image': shared.resolveImage,
     'with-registry-auth': { group: 'stacks', takesBoolean: true, text: 'Send your registry login to the nodes' },
     context: { group: 'swarm', value: 'NAME', text: 'Docker context of a manager' },
     host: shared.runningSwarm.host,

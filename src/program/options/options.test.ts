@@ -23,7 +23,7 @@ it.each([
   ['--constructor=secret', 'unknown option: --constructor\n'],
   ['--format', '--format needs a value: text, json or markdown'],
   ['--host --prune', '--host needs a value'],
-  ['--prune=no', '--prune takes no value'],
+  ['--verbose=no', '--verbose takes no value'],
   ['--fail-on all', "--fail-on must be failure, harm, doubt or warning, not 'all'"],
 ])('plan %s is refused with "%s"', (line, message) => {
   expect(() => readCommandLine('plan', line.split(' '))).toThrow(message);

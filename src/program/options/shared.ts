@@ -127,12 +127,12 @@ export const failOn = {
   text: 'Exit with 1 for problems of this level or worse (default harm)',
 } as const;
 
+/** It has no `default`, which would override the project file. */
 export const resolveImage = {
   group: 'stacks',
   value: 'WHEN',
   choices: ['always', 'changed', 'never'],
-  default: 'always',
-  text: 'When to resolve image digests, as for docker',
+  text: 'When to resolve image digests, as for docker (default always)',
 } as const;
 
 export const verbosePlan = {

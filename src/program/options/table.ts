@@ -402,9 +402,17 @@ export const commands = {
     options: {
       ...shared.trial,
       ...shared.pullRequest,
-      prune: { group: 'stacks', text: 'Plan to remove the services that the files no longer have, as docker does' },
+      prune: {
+        group: 'stacks',
+        takesBoolean: true,
+        text: 'Plan to remove the services that the files no longer have, as docker does',
+      },
       'resolve-image': shared.resolveImage,
-      'with-registry-auth': { group: 'stacks', text: 'Plan a deployment that sends your registry login to the nodes' },
+      'with-registry-auth': {
+        group: 'stacks',
+        takesBoolean: true,
+        text: 'Plan a deployment that sends your registry login to the nodes',
+      },
       'show-values': shared.showValues,
       format: shared.format('json', 'markdown'),
       verbose: shared.verbosePlan,

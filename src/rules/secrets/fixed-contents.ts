@@ -68,7 +68,7 @@ function checkAgainstBase(facts: FileFacts, report: Report, kind: Kind, key: str
   if (!before || !after || before === after) return;
 
   const message = say(
-    'The file of "{0}" changes, but its name stays. Docker refuses that, because secrets and configs can’t be changed. Give it a new name.',
+    'The file of "{0}" changes, but its name stays. Docker refuses that, because secrets and configs can’t be changed. Give it a new name, or deploy with swarmscope deploy.',
     key,
   );
   report.add(view, [kind, key], 'failure', message, { key: true, fixes: renamingFixes(facts, kind, key, name) });
@@ -116,7 +116,7 @@ function checkChange(facts: FileFacts, report: Report, { kind, key, object, exis
   if (kind === 'configs' && data && (existing.Data ?? known) !== undefined) {
     if (known ? fitsFingerprint(fromBase64(data), known) : data === existing.Data) return;
     const message = say(
-      '"{0}" already exists with different contents, and secrets and configs can’t be changed. Give it a new name.',
+      '"{0}" already exists with different contents, and secrets and configs can’t be changed. Give it a new name, or deploy with swarmscope deploy.',
       existing.Name,
     );
     const fixes = renamingFixes(facts, kind, key, existing.Name);

@@ -1,7 +1,9 @@
+import { oneShotLabel } from '../../observation/ends';
 import type { Fix } from '../../problems/fix';
 import type { Level } from '../../problems/level';
 import type { Message } from '../../stack/checks/file-problem';
 import { say } from '../../stack/checks/file-problem';
+import type { StackView } from '../../stack/checks/stack-view';
 import { deprecated, unsupported } from '../../stack/compose/properties';
 import type { ComposeService } from '../../stack/compose/types';
 import { aliasFixes, wordsInSettings } from '../../stack/fixes/container-names';
@@ -60,7 +62,7 @@ const ignoredKeyMessages: Readonly<Record<string, Message>> = {
 };
 
 /** Reports the keys that `docker stack deploy` ignores, with or without a message. */
-function checkIgnored({ view, contents }: FileFacts, report: Report): void {
+function checkIgnored({ view, contents, isOwnDeployment }: FileFacts, report: Report): void {
   let words: ReadonlySet<string> | undefined;
   const keepMeaning = (path: Path): Fix[] => {
     if (path.at(-1) !== 'container_name') return translationFixes(view, path);
@@ -75,6 +77,12 @@ function checkIgnored({ view, contents }: FileFacts, report: Report): void {
     for (const key of keys) {
       if (!own.has(key)) continue;
       const path = ['services', name, key];
+      if (key === 'depends_on' && ordersJob(view, name)) {
+        // No fix removes the key, because `swarmscope deploy` needs it.
+        if (!isOwnDeployment) report.add(view, path, 'note', jobOrderIgnored, { key: true, group: { key: 'job' } });
+        continue;
+      }
+
       const loss = key === 'network_mode' && networkModeLoss(name, view.at(path));
       if (loss) {
         // No fix removes the key, because that would only hide the loss.
@@ -99,6 +107,20 @@ function checkIgnored({ view, contents }: FileFacts, report: Report): void {
       });
     }
   }
+}
+
+const jobOrderIgnored = say('docker stack deploy ignores "depends_on", but swarmscope deploy follows it for jobs.');
+
+/** True for a service that waits for a job, and for a job that another service waits for. */
+function ordersJob({ config, services }: StackView, name: string): boolean {
+  const isJob = (key: string) => {
+    const { deploy, labels } = config.services[key] ?? {};
+    const label = deploy?.labels?.[oneShotLabel] ?? labels?.[oneShotLabel];
+    return deploy?.mode?.endsWith('-job') || label?.toLowerCase() === 'true';
+  };
+
+  const isAwaited = services.some(([, { depends_on = [] }]) => depends_on.includes(name));
+  return Boolean((isAwaited && isJob(name)) || config.services[name]?.depends_on?.some(isJob));
 }
 
 const borrowedNetwork = /^(?:service|container):(.+)/;

@@ -5,6 +5,7 @@ import { findDefaultedValues } from '../../stack/change/unset-uses';
 import type { Cause } from '../cause';
 import type { ChangeFacts } from '../on-copy';
 import { effectOf } from '../on-copy';
+import { giveVariable } from './emptied-value';
 
 export const defaultedValue: Cause = {
   code: 'defaulted-value',
@@ -25,7 +26,7 @@ function* findLostValues({ givenCluster, loaded, stack = '', env }: ChangeFacts)
   if (!givenCluster || !loaded || !env) return;
 
   for (const { variable, services, places } of findDefaultedValues(givenCluster, loaded, stack, env))
-    yield effectOf(defaultedValue, services, describeDefaultedValue(variable, places));
+    yield effectOf(defaultedValue, services, describeDefaultedValue(variable, places), giveVariable);
 }
 
 export const describeDefaultedValue = (variable: string, places: string): Message =>

@@ -44,7 +44,7 @@ function* findLostValues(facts: ChangeFacts): Generator<Problem> {
   }
 }
 
-const giveVariable = say('Export it, or give its file with --variables or under "variables" in swarmscope.yml.');
+export const giveVariable = say('Export it, or give its file with --variables or under "variables" in swarmscope.yml.');
 
 const describeCut = (variable: string, places: string) => ({
   message: say(

@@ -14,14 +14,19 @@ import { noBasis, withEntries } from './report';
 import { listDrawbacks } from './verdict';
 
 /** False for a caveat or a piece of advice that was as true before this release. */
-function isNews({ outcome, age, isUsual, problem }: Judgement): boolean {
-  if (outcome !== 'passes') return true;
+function isNews({ outcome, age, isUsual, problem }: Judgement, _: number, all: readonly Judgement[]): boolean {
+  const explainsRefusal = all.some((one) => one.problem.kind === 'refusal' && one.fileProblems?.includes(problem));
+  if (outcome !== 'passes' || explainsRefusal) return true;
   return problem.kind !== 'limit' && age !== 'old' && age !== 'unknown' && !isUsual;
 }
 
 export function reportOfRelease(all: readonly JudgedPlan[], options: ReportOptions): Report {
   const { basis = noBasis, isVerbose } = options;
-  const plans = isVerbose ? all : all.map((plan) => ({ ...plan, judgements: plan.judgements.filter(isNews) }));
+  // The notes say what Docker leaves behind after a refusal, but `deploy` sends nothing then.
+  const plans = all.map(({ refusalNotes: _, ...plan }) => ({
+    ...plan,
+    judgements: isVerbose ? plan.judgements : plan.judgements.filter(isNews),
+  }));
 
   const [only, another] = plans;
   const whole =

@@ -5,8 +5,9 @@ import { say } from '../../formats/message';
 import type { Judgement } from '../../problems/judgement';
 import { breaks, levels } from '../../problems/level';
 import { firstService } from '../../problems/problem';
-import { causeOf } from '../../rules/codes';
+import { causeOf, causesOfError } from '../../rules/codes';
 import { isDataProblem } from '../../rules/data/left-data';
+import { describeRemedy, withoutEnvelope } from '../../rules/engine-errors';
 import { revertedChange } from '../../rules/updates/reverted-change';
 import { causeKey, groupByCause } from '../connections/causes';
 import { foldPortRanges } from '../connections/port-ranges';
@@ -112,13 +113,21 @@ function describe({ plan, judgement }: Found, words: Words): ReportedProblem {
 
 function describeRefusal({ fileProblems = [] }: Judgement, plan: JudgedPlan, words: Words) {
   const { stack, refusal = '', refusalNotes = [], judgements } = plan;
-  const lines = refusal.split('\n').filter((line) => line.trim() !== '');
+  const lines = withoutEnvelope(refusal)
+    .split('\n')
+    .filter((line) => line.trim() !== '');
   const errors = mergeRepeats(judgements.filter(({ problem }) => fileProblems.includes(problem)));
+
+  // A problem in the files says the same as the engine's error, but with a line and in plain words.
+  const causes = withoutEnvelope(refusal) === refusal ? [] : causesOfError(refusal);
+  const inFiles = causes.find((cause) => errors.some(({ problem }) => causeOf(problem) === cause));
+  const cause = inFiles ?? causes[0];
 
   return {
     message: words(stack ? say('Docker would refuse the stack {0}.', stack) : say('Docker would refuse the change.')),
     summary: words(say('Docker would refuse the change: {0}', lines.join(' '))),
-    evidence: [...lines, ...refusalNotes],
+    evidence: [...(inFiles ? [] : lines), ...refusalNotes],
+    ...(cause && { fix: describeRemedy(cause, words) }),
     affects: errors.map((error) => ({ ...entryOf(error, words), affects: [], level: undefined })),
   };
 }
