@@ -4,6 +4,7 @@ import path from 'node:path';
 import { breakLongLines } from '../formats/long-lines';
 import { english } from '../formats/message';
 import { escapeCiCommands, formatJson } from '../formats/one-line';
+import { LogReader } from '../observation/logs';
 import type { Gate } from '../problems/gate';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
@@ -47,6 +48,8 @@ export type TrialValues = Pick<OptionValues<'plan'>, keyof typeof trial> & {
   readonly base?: string;
   readonly ignore?: readonly string[];
   readonly gate?: Gate;
+  /** The addresses of the user's sites. */
+  readonly url?: readonly string[];
   /** If true, the uncommitted edits are also compared with `HEAD`, unless there is another base. */
   readonly judgesEdits?: boolean;
 };
@@ -127,7 +130,9 @@ export async function tryOpened(
   const edits = values.judgesEdits && !change ? await progress.during(compareEdits) : undefined;
   const judged = edits ? analysis.stacks.map((stack) => addHarmOfEdits(stack, edits)) : analysis.stacks;
 
-  const presented = judged.map((stack) => ({ ...stack, plan: planOf(stack) }));
+  const presented = await Promise.all(
+    judged.map(async (stack) => ({ ...stack, plan: await addVisitors(planOf(stack), cluster, values) })),
+  );
   const sure = presented.filter((stack) => !stack.isUnsure);
   const unread = analysis.unread.filter((one) => !isUnsure(one.opened));
   for (const one of analysis.unread) if (!unread.includes(one)) printError(one.error);
@@ -172,6 +177,21 @@ export async function tryOpened(
     /** Lists the stacks of `plans` in their order, and then those of `unread`. */
     basis: { swarm, stacks },
   };
+}
+
+/** A plan for a running swarm also reads the access log, if it loses a host name. */
+async function addVisitors(plan: JudgedPlan | undefined, cluster: ClusterView | undefined, values: TrialValues) {
+  const { context, host, url = [], gate } = values;
+  const losesHost = plan?.compared?.changes.some(({ lost }) => lost);
+  if (!plan || !cluster || !losesHost || (context ?? host) === undefined) return plan;
+
+  const { withSwarm } = await import('./real-swarm');
+  const { addHostsInUse } = await import('../trials/plan/hosts-in-use');
+  const swarm = { ...cluster, now: Date.parse(cluster.time ?? '') || Date.now() };
+  const asked = url.map((address) => new URL(address).hostname);
+  return withSwarm({ context, host }, (client) =>
+    addHostsInUse(plan, { swarm, asked, gate, readLogs: new LogReader(client).readAll }),
+  );
 }
 
 const withTrouble = (stack: AnalysedStack & { readonly plan: JudgedPlan | undefined }): GuessedStack => ({

@@ -19,13 +19,14 @@ import { changedPort } from '../../rules/ports/changed-port';
 import { loopbackOnly } from '../../rules/ports/loopback-only';
 import { otherPort } from '../../rules/ports/other-port';
 import { portNotServed } from '../../rules/ports/port-not-served';
-import { lostHost } from '../../rules/routes/lost-host';
+import { keepHostName, lostHost } from '../../rules/routes/lost-host';
 import { misplacedLabels } from '../../rules/routes/misplaced-labels';
 import { wrongService } from '../../rules/routes/wrong-service';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import type { Connection, ConnectionQuestion, TriedConnection } from './connection';
 import { connectionKey } from './connection';
 import type { CopyView } from './copy-view';
+import type { LostHosts } from './lost-hosts';
 import { findLostHosts } from './lost-hosts';
 import { findLostServer } from './lost-servers';
 import { decidedBy, fails, noTaskOutcome, notChecked } from './outcomes';
@@ -56,6 +57,7 @@ export interface ConnectionChange {
   readonly message: Message;
   readonly fix?: Message | undefined;
   readonly question?: ConnectionQuestion | undefined;
+  readonly lost?: LostHosts | undefined;
 }
 
 export interface ComparedConnections {
@@ -273,12 +275,11 @@ function shiftedPort(
 }
 
 function unservedHosts(earlier: TriedConnection, tried: TriedConnection, old: CopyView, now: CopyView): Change[] {
-  const hosts = findLostHosts(earlier, old, now);
-  if (hosts.length === 0) return [];
+  const lost = findLostHosts(earlier, old, now);
+  if (!lost) return [];
 
-  const message = say('Requests for {0} no longer reach {1}.', shortList(hosts), serversOf(earlier));
-  const fix = say('Check the spelling of the host name. If the site moves, keep a route for its old name.');
-  return [{ ...changeOf('unserved', tried, message), fix, question: undefined }];
+  const message = say('Requests for {0} no longer reach {1}.', shortList(lost.hosts), serversOf(earlier));
+  return [{ ...changeOf('unserved', tried, message), fix: keepHostName, question: undefined, lost }];
 }
 
 const serversOf = ({ leadsTo, host }: TriedConnection): string => leadsTo?.join(', ') || host;

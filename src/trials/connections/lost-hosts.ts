@@ -7,15 +7,23 @@ import type { TriedConnection } from './connection';
 import type { CopyView } from './copy-view';
 import { sendRequest } from './entrance';
 
-/** Returns no names if a service on the way is gone or down, because that is a finding of its own. */
-export function findLostHosts(earlier: TriedConnection, old: CopyView, now: CopyView): string[] {
+export interface LostHosts {
+  /** The route before the change. */
+  readonly route: TriedConnection;
+  readonly hosts: readonly string[];
+  /** True if the route had no other name. */
+  readonly areAll: boolean;
+}
+
+/** Returns nothing if a service on the way is gone or down, because that is a finding of its own. */
+export function findLostHosts(earlier: TriedConnection, old: CopyView, now: CopyView): LostHosts | undefined {
   const { proxy = '', service, router, routeID, leadsTo = [] } = earlier;
   const [task] = now.tasksOf(proxy);
-  if (!task || [service, ...leadsTo].some((name) => now.tasksOf(name).length === 0)) return [];
+  if (!task || [service, ...leadsTo].some((name) => now.tasksOf(name).length === 0)) return undefined;
 
   const routes = old.routesOf(proxy).map(({ route }) => route);
   const route = routes.find(({ id, name }) => (routeID ? id === routeID : name === router));
-  if (!route) return [];
+  if (!route) return undefined;
 
   const isStillTaken = (request: RouteRequest) => {
     const taker = sendRequest(task, request).visit?.route;
@@ -25,9 +33,12 @@ export function findLostHosts(earlier: TriedConnection, old: CopyView, now: Copy
   const unnamed = route.requests.filter(({ host }) => !named.has(host) && !host.includes(anyWord));
 
   // A pattern or a default server may take a name that no route spells out.
-  return [...groupBy(unnamed, ({ host }) => host)].flatMap(([host, requests]) =>
+  const hosts = [...groupBy(unnamed, ({ host }) => host)].flatMap(([host, requests]) =>
     requests.some(isStillTaken) ? [] : host,
   );
+  if (hosts.length === 0) return undefined;
+
+  return { route: earlier, hosts, areAll: route.requests.every(({ host }) => hosts.includes(host)) };
 }
 
 const listNamedHosts = memoizeByObject((copy: CopyView): ReadonlySet<string> => {

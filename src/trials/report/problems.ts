@@ -64,7 +64,8 @@ export const isOpenQuestion = ({ problem, level, outcome }: Judgement): boolean 
   outcome === 'passes' &&
   problem.kind !== 'data' &&
   problem.kind !== 'file' &&
-  !causeOf(problem)?.isAboutExistingData;
+  !causeOf(problem)?.isAboutExistingData &&
+  !causeOf(problem)?.isInHeadline;
 
 function keyOf({ judgement }: Found): unknown {
   const { problem, level, outcome } = judgement;

@@ -10,7 +10,7 @@ export interface LoggedRequest {
   readonly path: string;
   /** How long the proxy worked on it, in milliseconds. nginx doesn't log that. */
   readonly duration?: number | undefined;
-  /** Caddy logs the host, and nginx does only if its format starts with it. */
+  /** Caddy logs the host. Traefik does only in JSON, and nginx only if its format starts with it. */
   readonly host?: string | undefined;
   /** Only Traefik and HAProxy log whether they have passed the request on. */
   readonly hasAskedServer?: boolean;
@@ -113,6 +113,7 @@ function parseJsonRequest(line: string): LoggedRequest | undefined {
       method: readMethod(fields.RequestMethod),
       path: readPath(fields.RequestPath),
       duration: scale(fields.Duration, 1e-6),
+      host: readHost(fields.RequestHost),
       ...readTraefikFields(textOf(fields.RouterName), fields.ServiceAddr ?? fields.ServiceURL, fields.RequestCount),
     };
   }

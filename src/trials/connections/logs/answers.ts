@@ -9,15 +9,23 @@ import { replicasOf } from '../../../observation/slots';
 import { shortList } from '../../../observation/swarm-problem';
 import { noTask } from '../../../rules/connections/no-task';
 import { errorResponses, raiseLimit } from '../../../rules/routes/error-responses';
+import { keepHostName, lostHost } from '../../../rules/routes/lost-host';
+import { noRoute } from '../../../rules/routes/no-route';
 import type { TriedConnection } from '../connection';
 import { fails, notChecked, works } from '../outcomes';
-import { abandoned, isProxyAnswer } from './access-log';
+import { abandoned, isProxyAnswer, normalizeRouter } from './access-log';
 import type { LoggedSwarm, LogVerdict } from './logged-swarm';
 import { startTime } from './logged-swarm';
-import type { FailingPage, Period } from './pages';
-import { findFailingPages } from './pages';
+import type { LostRequests } from './lost-requests';
+import { findLostRequests, listRequestsOfDropped } from './lost-requests';
+import type { FailingPage, Period, UnseenPage } from './pages';
+import { findFailingPages, findUnseenPages, maskPath } from './pages';
+import type { Rollout } from './rollout';
+import { findRollout } from './rollout';
+import type { RouteChange } from './route-changes';
+import { findRouteChange } from './route-changes';
 import type { TimedRequest } from './route-requests';
-import { createRouteFinder, findProxy, listLostRequests, readRequests } from './route-requests';
+import { createRouteFinder, findProxy, readRequests } from './route-requests';
 import {
   areEnough,
   describeCrossing,
@@ -44,12 +52,16 @@ export interface RouteAnswers {
   readonly behind: readonly string[];
   /** The time of the last change of the route, or of a service behind it. */
   readonly since: number;
-  /** The requests since that change. */
+  /** The requests since that change, and the earlier ones that new tasks have answered. */
   readonly requests: readonly TimedRequest[];
   readonly all: readonly TimedRequest[];
   /** All requests, with those that a rate limit has refused. */
   readonly counted: readonly TimedRequest[];
   readonly pages: readonly FailingPage[];
+  readonly rollout: Rollout | undefined;
+  readonly unseen: readonly UnseenPage[];
+  /** The requests that the route no longer takes, although it works. */
+  readonly lost?: LostRequests | undefined;
   /** False if the log's format leaves the server out, so that even the good answers lack one. */
   readonly logsServers: boolean;
   /** Says why the log doesn't show whether visitors get their pages. */
@@ -83,7 +95,16 @@ export function collectAnswers(tried: readonly TriedConnection[], logged: Logged
     const routed = ofProxy.map((request) => ({ request, takers: findRoutes(request) }));
     const taken = routed.flatMap((entry) => entry.takers.map((route) => ({ ...entry, route })));
 
-    for (const [route, own] of groupBy(taken, (entry) => entry.route)) {
+    const byTaker = groupBy(taken, (entry) => entry.route);
+
+    for (const route of routes) {
+      const change = route.kind === 'route' ? findRouteChange(logged.service(route.service)) : undefined;
+      const own = byTaker.get(route) ?? [];
+      // The first route of a service stands for the routers that it no longer has.
+      const inherits = change?.gone.length && routes.find(({ service }) => service === route.service) === route;
+      const former = inherits ? ofProxy.filter(({ traefik }) => change.gone.includes(traefik?.router ?? '')) : [];
+      if (own.length + former.length === 0) continue;
+
       // A restart of the database explains a site's errors as well as its own restart does.
       const behind = new Set(route.leadsTo ?? (route.kind === 'route' ? [route.service] : []));
       for (const name of behind)
@@ -93,19 +114,27 @@ export function collectAnswers(tried: readonly TriedConnection[], logged: Logged
       // The route needs time only after a change, and a crash loop isn't one.
       const steady = [proxy, ...behind].filter((name) => !logged.keepsCrashing(name));
       const since = Math.max(logged.lastStartOf(steady), logged.lastUpdateOf(route.service));
-      const served = own.map(({ request }) => request);
+      const served = [...former, ...own.map(({ request }) => request)].sort(byTime);
+      const servers = route.leadsTo ?? [];
+      const ready = logged.lastStartOf(steady.filter((name) => !servers.includes(name)));
+      const rollout = findRollout(servers, served, { ready, since }, logged);
+
       const mayBeDropped = route.code === noTask.code || route.result === 'fails';
-      const requests = mayBeDropped ? [...served, ...listLostRequests(served, ofProxy, now)] : served;
+      const isNarrowed = former.length > 0 || change?.narrowed.includes(normalizeRouter(route.router ?? ''));
+      const lost = mayBeDropped ? undefined : findLostRequests(served, ofProxy, isNarrowed ? change : undefined, now);
+      const unrouted = mayBeDropped ? listRequestsOfDropped(served, ofProxy, now) : listSure(lost);
+      const { site, visits } = nameVisits(nameOf(route), served, change, lost);
+      const requests = [...visits, ...unrouted].sort(byTime);
 
       // If the log doesn't tell several sites apart, their answers go by the proxy's name.
-      const site = nameOf(route);
       const rivals = new Set(own.flatMap(({ request, takers }) => (request.traefik ? [] : takers)));
-      const isShared = [...rivals].some((other) => nameOf(other) !== site);
+      const isShared = [...rivals].some((other) => nameOf(other) !== nameOf(route));
       byRoute.set(route, {
         proxy,
         site: isShared ? site.replace(hostOfSite, () => proxy) : site,
         behind: [...behind],
-        ...sortRequests(requests, { since, wholeFrom, now }),
+        lost,
+        ...sortRequests(requests, { since, wholeFrom, now, rollout }),
       });
     }
 
@@ -124,8 +153,33 @@ export function collectAnswers(tried: readonly TriedConnection[], logged: Logged
 
 const hostOfSite = /^[^/]*/;
 
+const byTime = (a: TimedRequest, b: TimedRequest): number => a.time - b.time;
+
+/** Returns lost requests as failures, if they are enough to judge. */
+const listSure = (lost: LostRequests | undefined): TimedRequest[] =>
+  lost && areEnough(lost.requests) ? lost.requests.map((request) => ({ ...request, isFailure: true })) : [];
+
+/** Chooses the name that a route's answers go by. A new host name gets no credit for those of an earlier one. */
+function nameVisits(
+  site: string,
+  served: readonly TimedRequest[],
+  change: RouteChange | undefined,
+  lost: LostRequests | undefined,
+) {
+  const host = hostOfSite.exec(site)?.[0] ?? '';
+  const isNew = change?.newHosts.includes(host) === true;
+  const hasLost = listSure(lost).length > 0;
+  const [earlier] = hasLost && lost?.hosts.length ? lost.hosts : isNew ? (change?.keptHosts ?? []) : [];
+  if (earlier) return { site: site.replace(hostOfSite, () => earlier), visits: served };
+  if (!change || !isNew || hasLost) return { site, visits: served };
+
+  const isForHost = (request: TimedRequest) =>
+    request.host === undefined ? request.time > change.time + rolloutTime : request.host === host;
+  return { site, visits: served.filter((request) => request.isFailure || isForHost(request)) };
+}
+
 function sortRequests(requests: readonly TimedRequest[], period: Period) {
-  const { since } = period;
+  const { since, rollout } = period;
   const marked = markNewLimit(markLockout(requests), since);
   const counted = marked.filter((request) => request.isFailure || request.isLimited || !isProxyAnswer(request));
   const all = counted.filter(({ isFailure, isLimited }) => isFailure || !isLimited);
@@ -137,7 +191,9 @@ function sortRequests(requests: readonly TimedRequest[], period: Period) {
   const pages = findFailingPages(marked, period);
   const good = requests.filter(({ status }) => status < 300);
   const logsServers = good.length === 0 || good.some(({ hasAskedServer }) => hasAskedServer);
-  return { since, requests: all.filter(({ time }) => time > since), all, counted, pages, logsServers, doubt };
+  const recent = all.filter((request) => request.time > since || rollout?.authorOf(request) === 'new');
+  const unseen = findUnseenPages(marked, period);
+  return { since, requests: recent, all, counted, pages, rollout, unseen, logsServers, doubt };
 }
 
 function describeUnassigned(proxy: string, requests: readonly TimedRequest[], period: Period): Message[] {
@@ -183,18 +239,43 @@ const findLastAnswer = ({ requests }: RouteAnswers) => requests.findLast(({ stat
 
 /** Returns the share of good answers since the route began to fail, or else since its last change, and that before. */
 export function describeRoute(
-  { site, since, requests, all, counted, doubt }: RouteAnswers,
+  { site, since, requests, all, counted, rollout, doubt }: RouteAnswers,
   { failing, pages = [] }: Pick<RouteVerdict, 'failing' | 'pages'> = {},
 ): Message[] {
   const outage = listOutage(all);
   const [first] = failing ?? (areEnough(outage.filter(hasFailed)) && requests.length > 0 ? outage : []);
   const refused = new Set(listFailures(pages));
   const visits = counted.map((request) => (refused.has(request) ? { ...request, isFailure: true } : request));
+  if (!first && !doubt && rollout) {
+    const byAuthor = groupBy(visits, rollout.authorOf);
+    const ofNew = byAuthor.get('new');
+    return ofNew ? [describeVisits(site, ofNew, byAuthor.get('old') ?? [])] : [];
+  }
+
   const start = counted.findIndex((request) => (first ? request.time >= first.time : request.time > since));
   if ((doubt && !failing) || start < 0) return [];
 
   const at = first && counted.includes(first) ? counted.indexOf(first) : start;
   return [describeVisits(site, visits.slice(at), visits.slice(0, at))];
+}
+
+/** In milliseconds: a wait goes on for a page that is usually asked for at least so often. */
+const awaitedGap = 10_000;
+
+/** Says which pages in use the new tasks haven't answered yet. `isSettling` is true if a request should come soon. */
+export function describeUnseen({ site, unseen, rollout }: RouteAnswers, now: number) {
+  const [busiest] = unseen;
+  if (!rollout || !busiest) return undefined;
+
+  const line = say(
+    'These pages of {0} are in use, but the log shows no answer of the new tasks for them: {1}.',
+    site,
+    shortList(
+      unseen.map(({ name }) => name),
+      3,
+    ),
+  );
+  return { line, isSettling: busiest.gap <= awaitedGap && now - rollout.from < rolloutTime };
 }
 
 /** True if a route's last request reached a server. */
@@ -233,6 +314,8 @@ export function judgeAnswers(
   const { proxy, since, requests, all } = answers;
   const servers = route.leadsTo ?? [route.service];
   const age = logged.swarm.now - since;
+  if (answers.lost && areEnough(answers.lost.requests)) return describeLoss(route, answers, answers.lost);
+
   const outage = listOutage(requests);
   const failures = outage.filter(hasFailed);
   const last = failures.at(-1);
@@ -284,12 +367,50 @@ export function judgeAnswers(
 
   // While one of several tasks fails, the very last request may well have worked.
   const doubtful = last ? failures : requests.slice(-minFailures).filter(isUnreached);
-  if (doubtful.length === 0 || (age >= startTime && !areEnough(failures))) return doubtPages(answers, age);
+  if (doubtful.length === 0 || (age >= startTime && !areEnough(failures)))
+    return doubtPages(answers, age) ?? doubtLoss(answers, age);
 
   const reason = say(
     'The access log of {0} ends with errors from just after a change: {1}.',
     proxy,
     countAnswers(doubtful),
+  );
+  return { outcome: notChecked(reason), isSettling: age < startTime };
+}
+
+function describeLoss(
+  route: TriedConnection,
+  { proxy, all }: RouteAnswers,
+  { requests, hosts }: LostRequests,
+): RouteVerdict {
+  const pages = shortList(
+    requests.map(({ path }) => maskPath(path)),
+    3,
+  );
+  const loss = say(
+    'The access log of {0} shows that {1} requests have found no route, for pages that worked before: {2}.',
+    proxy,
+    requests.length,
+    pages,
+  );
+  const failing = all.filter(({ time }) => time >= (requests[0]?.time ?? 0));
+  if (hosts.length === 0) {
+    const fix = say("Compare the route's host name, path, entry points and TLS setting with those that worked.");
+    return { outcome: fails(noRoute.code, loss, fix), quote: loss, failing, isProxyFault: true };
+  }
+
+  const cause = joinSentences(say('Requests for {0} no longer reach {1}.', shortList(hosts), route.service), loss);
+  return { outcome: fails(lostHost.code, cause, keepHostName), quote: cause, failing, isProxyFault: true };
+}
+
+function doubtLoss({ proxy, site, lost }: RouteAnswers, age: number): RouteVerdict | undefined {
+  if (!lost) return undefined;
+
+  const reason = say(
+    'The access log of {0} shows requests that found no route, for pages of {1} that worked before ({2}), but they are too few or too recent to judge.',
+    proxy,
+    shortList(lost.hosts) || site,
+    countAnswers(lost.requests),
   );
   return { outcome: notChecked(reason), isSettling: age < startTime };
 }

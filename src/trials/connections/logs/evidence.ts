@@ -7,11 +7,12 @@ import { english, say } from '../../../formats/message';
 import type { RepeatedError } from '../../../observation/logged-errors';
 import type { ReadLogs } from '../../../observation/logs';
 import { logRequestOf } from '../../../observation/logs';
-import { shortList } from '../../../observation/swarm-problem';
+import type { Unchecked } from '../../../observation/swarm-problem';
+import { markAsNews, shortList } from '../../../observation/swarm-problem';
 import type { TriedConnection } from '../connection';
 import { connectionKey } from '../connection';
 import type { RouteAnswers, RouteVerdict } from './answers';
-import { collectAnswers, confirmRoute, describeRoute, judgeAnswers, reachesServer } from './answers';
+import { collectAnswers, confirmRoute, describeRoute, describeUnseen, judgeAnswers, reachesServer } from './answers';
 import { logWindow, readEarlierRequests } from './before';
 import { judgeClient, judgeCrash, meantBy } from './client-errors';
 import { confirmPort, findUnprovenPort, judgePort } from './listeners';
@@ -35,7 +36,9 @@ export interface LogEvidence {
   readonly outages: ReadonlyMap<string, Outage>;
   /** True if errors concern a server that may still be starting. A later look decides. */
   readonly isSettling: boolean;
-  readonly unread: readonly Message[];
+  readonly unread: readonly Unchecked[];
+  /** The keys of the connections whose logs may show a failure, even if that isn't sure yet. */
+  readonly doubted: readonly string[];
   /** The worst repeated error of each service, among those that belong to no connection. */
   readonly errors: readonly RepeatedError[];
 }
@@ -139,6 +142,11 @@ export async function withLogEvidence(
   const unexplained = others.filter((repeat) => !isExplained(repeat));
   const { errors, undecided } = await judgeRepeats(unexplained, served, logged, read, deployment);
 
+  const unseen = [...routes.values()].flatMap(({ answers, verdict }) =>
+    deployment && !verdict ? (describeUnseen(answers, swarm.now) ?? []) : [],
+  );
+  const news = [...undecided, ...describeDoubts([...routes.values()]), ...unseen.map(({ line }) => line)];
+
   return {
     errors,
     tried: corrected,
@@ -147,8 +155,10 @@ export async function withLogEvidence(
     visits: describeRoutes([...routes.values()]),
     isSettling:
       undecided.length > 0 ||
+      unseen.some(({ isSettling }) => isSettling) ||
       verdicts.some((verdict, index) => verdict?.isSettling && tried[index]?.result !== 'fails'),
-    unread: [...undecided, ...describeUnread(names, logged), ...unread, ...describeDoubts([...routes.values()])],
+    unread: [...news.map(markAsNews), ...describeUnread(names, logged), ...unread],
+    doubted: tried.flatMap((one, at) => (verdicts[at]?.isSettling === undefined ? [] : connectionKey(one))),
   };
 }
 

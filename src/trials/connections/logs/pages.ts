@@ -2,9 +2,10 @@
 import { groupBy } from '../../../formats/collections';
 import { minute } from '../../../observation/ends';
 import { abandoned, isProxyAnswer } from './access-log';
+import type { Rollout } from './rollout';
 import type { TimedRequest } from './route-requests';
 import { isServerError } from './route-requests';
-import { minFailures, rolloutTime } from './shares';
+import { isUnreached, minFailures, rolloutTime } from './shares';
 
 export interface FailingPage {
   /** The paths that fail, or their folder. They have no IDs. */
@@ -24,6 +25,8 @@ export interface Period {
   /** Before this time, a busy log has a gap, in which a page may have recovered. */
   readonly wholeFrom: number;
   readonly now: number;
+  /** The last update of the route's servers. Its new tasks count from their first answer. */
+  readonly rollout?: Rollout | undefined;
 }
 
 /** In milliseconds. */
@@ -43,11 +46,14 @@ const usualAnswers = 20;
 const maxChance = 1e-4;
 /** Without a past, a page needs so many server errors over so many milliseconds. */
 const withoutPast = { errors: 10, span: minute };
+/** A page is in use if it has got so many good answers. */
+const minUses = 3;
 /** More pages than these go by the name of their folder. */
 const maxNamed = 3;
 
 const word = /^(?:[a-z]{1,16}(?:[A-Z][a-z]{2,15}){0,3}(?:[-_][a-z]{1,16}){0,2}|v\d{1,2}|[A-Z][a-z]{2,15}|)$/;
 const script = /\.(?:php|aspx?|jsp|cgi|html?)$/;
+const staticFile = /\*\.\w+$/;
 const fileType = /\.[a-z]{2,5}\d?$/;
 
 /** Replaces each part of a path that isn't plain words, such as an ID, a token or the name of a static file. */
@@ -77,6 +83,9 @@ const isRefused = ({ status }: TimedRequest): boolean => [400, 403, 404, 405].in
 const isBroken = (request: TimedRequest): boolean =>
   !request.isLimited && (isServerError(request) || request.status === abandoned);
 
+const isApplicationError = (request: TimedRequest): boolean =>
+  request.status === 404 || (isServerError(request) && !isUnreached(request));
+
 const spanOf = (requests: readonly TimedRequest[]): number => (requests.at(-1)?.time ?? 0) - (requests[0]?.time ?? 0);
 
 interface PageRequest {
@@ -84,11 +93,50 @@ interface PageRequest {
   readonly page: string;
 }
 
+const methodOf = ({ method }: TimedRequest): string => (method === 'HEAD' ? 'GET' : method);
+
+/** During a rollout, a good answer may be an old task's, and any task may be out of reach for a moment. */
+function listTelling(requests: readonly TimedRequest[], { rollout, since }: Period): readonly TimedRequest[] {
+  if (!rollout) return requests;
+
+  return requests.filter((request) => {
+    const author = rollout.authorOf(request);
+    if (request.time < rollout.from) return true;
+    if (author === 'old' || (request.time <= since && isUnreached(request))) return false;
+    return author === 'new' || !isSuccess(request);
+  });
+}
+
+export interface UnseenPage {
+  readonly name: string;
+  /** The usual time between two of its requests, in milliseconds. */
+  readonly gap: number;
+}
+
+/** Returns the pages that were in use before a rollout, and that no new task has answered. The busiest comes first. */
+export function findUnseenPages(requests: readonly TimedRequest[], period: Period): UnseenPage[] {
+  const { rollout } = period;
+  if (!rollout) return [];
+
+  const nameOf = (request: TimedRequest) => {
+    const page = maskPath(request.path).replace(member, '*');
+    return methodOf(request) === 'GET' ? page : `${request.method} ${page}`;
+  };
+  const recent = listTelling(requests, period).filter(({ time }) => time > rollout.from - times.window);
+  const seen = new Set(recent.filter(({ time }) => time >= rollout.from).map(nameOf));
+  const used = recent.filter((request) => isSuccess(request) && !staticFile.test(maskPath(request.path)));
+
+  return [...groupBy(used, nameOf)]
+    .filter(([name, { length }]) => length >= minUses && !seen.has(name))
+    .map(([name, own]) => ({ name, gap: (rollout.from - (own[0]?.time ?? 0)) / own.length }))
+    .sort((a, b) => a.gap - b.gap);
+}
+
 /** Returns the pages and folders whose requests have all failed since their last good answer. */
 export function findFailingPages(requests: readonly TimedRequest[], period: Period): FailingPage[] {
   const found: FailingPage[] = [];
 
-  for (const own of groupBy(requests, ({ method }) => (method === 'HEAD' ? 'GET' : method)).values()) {
+  for (const own of groupBy(listTelling(requests, period), methodOf).values()) {
     const visits = own.map((request) => ({ request, page: maskPath(request.path) }));
     const opened = new Set(visits.flatMap(({ request, page }) => (isSuccess(request) ? page : [])));
     // A scanner asks for pages that never worked, and a login prompt shows nothing about the page behind it.
@@ -123,10 +171,14 @@ function judgePlace(place: string, visits: readonly PageRequest[], period: Perio
 
   const failed = run.filter(({ request, page }) => isBroken(request) || counts(request, page));
   const failures = failed.map(({ request }) => request);
-  const recent = failures.filter(({ time }) => time > Math.max(period.since, period.now - times.window));
+  const { since, now, rollout } = period;
+  const isNew = ({ time }: TimedRequest) => (rollout ? time >= rollout.from : time > since);
+  const recent = failures.filter((request) => isNew(request) && request.time > now - times.window);
+  // The first answer of a new task is a reason to look again.
+  const failsSinceRollout = rollout !== undefined && !past.some(isNew) && recent.every(isApplicationError);
   // One deleted or damaged record says nothing about the others.
   const isOneRecord = hasPlaceholder(place) && new Set(failures.map(({ path }) => path)).size < 2;
-  if (recent.length < 2 || isOneRecord) return undefined;
+  if (recent.length < (failsSinceRollout ? 1 : 2) || isOneRecord) return undefined;
 
   const isCurrent = recent.some(({ time }) => time >= period.wholeFrom);
   const pages = [...new Set(failed.map(({ page }) => page))];
@@ -144,17 +196,22 @@ function judgePlace(place: string, visits: readonly PageRequest[], period: Perio
   const failureRate = (usual.filter((request) => !isSuccess(request)).length + 1) / (usual.length + 2);
   if (failureRate ** Math.max(failures.length, minFailures) > maxChance) return undefined;
 
-  const areMany = recent.length >= flood || (recent.length >= minFailures && spanOf(recent) >= times.lasting);
-  return { paths, failures, lastGood: past.at(-1)?.time, isSure: areMany && isCurrent };
+  const lasts = spanOf(recent) >= times.lasting;
+  const areMany = recent.length >= flood || (recent.length >= minFailures && lasts);
+  // Fewer are enough if the new tasks have never served the page, although they had the time to start.
+  const outlastsStart = (recent.at(-1)?.time ?? 0) >= (rollout?.from ?? 0) + rolloutTime;
+  const isNoChance = failsSinceRollout && lasts && outlastsStart && failureRate ** recent.length <= maxChance;
+  return { paths, failures, lastGood: past.at(-1)?.time, isSure: (areMany || isNoChance) && isCurrent };
 }
 
 /**
  * Returns a function that says whether a refusal is the page's failure. A deleted record and a visitor without a right
  * cause refusals too, so only the 404 of a fixed page counts without a change.
  */
-function countsRefusals(past: readonly TimedRequest[], run: readonly TimedRequest[], { since }: Period) {
+function countsRefusals(past: readonly TimedRequest[], run: readonly TimedRequest[], { since, rollout }: Period) {
   const lastGood = past.at(-1)?.time ?? 0;
-  const beganWithChange = lastGood <= since + rolloutTime && (run[0]?.time ?? 0) >= since - times.update;
+  const beganWithChange =
+    lastGood <= since + rolloutTime && (run[0]?.time ?? 0) >= (rollout?.from ?? since) - times.update;
   // One good answer may have come from another version, or another site.
   const hasWorked = past.filter(isSuccess).length >= 2;
 

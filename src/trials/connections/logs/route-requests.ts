@@ -41,27 +41,6 @@ export function findProxy({ kind, code, service, proxy }: TriedConnection, logge
   return logged.swarm.services?.find((other) => isNear(other) && readsRouteLabels(other))?.Spec.Name;
 }
 
-const isUnrouted = ({ status, traefik }: TimedRequest): boolean =>
-  status === 404 && ['', '-'].includes(traefik?.router ?? 'none');
-
-/**
- * Returns the requests that Traefik has found no route for, since the last one of a route that it has dropped. Its log
- * names no host, and scanners cause such requests too, so they count only if they have become much more frequent.
- */
-export function listLostRequests(
-  own: readonly TimedRequest[],
-  ofProxy: readonly TimedRequest[],
-  now: number,
-): TimedRequest[] {
-  const end = own.at(-1)?.time ?? now;
-  const ownPaths = new Set(own.map(({ path }) => path));
-  const servedPaths = new Set(ofProxy.flatMap((request) => (isUnrouted(request) ? [] : request.path)));
-  const unrouted = ofProxy.filter(isUnrouted).filter(({ path }) => ownPaths.has(path) || !servedPaths.has(path));
-  const lost = unrouted.filter(({ time }) => time > end);
-  const usual = unrouted.filter(({ time }) => time <= end && time > end - (now - end));
-  return lost.length >= 3 * usual.length ? lost : [];
-}
-
 interface ProxyLog {
   readonly lines: readonly LoggedLine[];
   readonly task: Task;

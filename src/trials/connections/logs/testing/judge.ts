@@ -8,12 +8,12 @@ const now = Date.UTC(2027, 0, 1);
 
 const toLine = ([age, text]: readonly [number, string]) => ({ time: now - age * 1_000, text });
 
-function describeUpdate(Name: string, age: number) {
+function describeUpdate(Name: string, age: number, Labels: Running['labels']) {
   const time = new Date(now - age * 1_000).toISOString();
   return {
     UpdatedAt: time,
     UpdateStatus: { State: 'completed', StartedAt: time, CompletedAt: time },
-    PreviousSpec: { Name, TaskTemplate: { ContainerSpec: { Image: 'acme/app:old' } } },
+    PreviousSpec: { Name, Labels, TaskTemplate: { ContainerSpec: { Image: 'acme/app:old' } } },
   };
 }
 
@@ -21,6 +21,11 @@ export interface Running {
   /** The log of each task. A line has its age in seconds. A task without a log doesn't answer. */
   readonly logs?: readonly (readonly (readonly [age: number, text: string])[] | undefined)[];
   readonly age?: number;
+  /** The age of each task, if they differ. */
+  readonly ages?: readonly number[];
+  readonly labels?: Readonly<Record<string, string>> | undefined;
+  /** The labels before the update. */
+  readonly earlierLabels?: Running['labels'];
   /** The seconds since the service was updated from another image. */
   readonly updated?: number;
   readonly node?: 'up' | 'other' | 'down';
@@ -36,31 +41,32 @@ export interface Running {
 export async function judge(
   tried: readonly TriedConnection[],
   given: Readonly<Record<string, Running>> = {},
-  { searches = false } = {},
+  { searches = false, isWait = false } = {},
 ) {
   const running = Object.entries<Running>({ web: {}, db: {}, ...given });
-  const services = running.map(([Name, { spec, logs, updated }]) => ({
+  const services = running.map(([Name, { spec, logs, updated, labels, earlierLabels }]) => ({
     ID: Name,
     CreatedAt: new Date(0).toISOString(),
-    ...(updated !== undefined && describeUpdate(Name, updated)),
+    ...(updated !== undefined && describeUpdate(Name, updated, earlierLabels)),
     Spec: {
       Name,
+      Labels: labels,
       Mode: { Replicated: { Replicas: logs?.length ?? 1 } },
       TaskTemplate: { ContainerSpec: { Image: 'acme/app', ...spec } },
     },
     Endpoint: { VirtualIPs: Name === 'db' ? [{ Addr: '10.0.0.5/24' }] : [] },
   }));
   const tasks = running.flatMap(
-    ([name, { logs = [[]], age = 600, node = 'up', spec, isCut = false, earlier, firstLine, driver }]) =>
+    ([name, { logs = [[]], age = 600, ages = [], node = 'up', spec, isCut = false, earlier, firstLine, driver }]) =>
       logs.map((log, index) => ({
         ID: `${name}.${index + 1}`,
         ServiceID: name,
-        CreatedAt: new Date(now - age * 1_000).toISOString(),
+        CreatedAt: new Date(now - (ages[index] ?? age) * 1_000).toISOString(),
         NodeID: node,
         NetworksAttachments: [{ Addresses: name === 'db' ? [`10.0.1.${index + 1}/24`] : [] }],
         DesiredState: 'running',
         Spec: { LogDriver: { Name: driver }, ContainerSpec: { Image: 'acme/app', ...spec } },
-        Status: { State: 'running', Timestamp: new Date(now - age * 1_000).toISOString() },
+        Status: { State: 'running', Timestamp: new Date(now - (ages[index] ?? age) * 1_000).toISOString() },
         log: log && {
           isCut,
           start: firstLine ? [{ time: 0, text: firstLine }] : undefined,
@@ -86,7 +92,10 @@ export async function judge(
         wanted.flatMap(({ ID, log, earlierLog }) => (log ? [[ID, (asksPast && earlierLog) || log] as const] : [])),
       );
     },
-    { searched: searches ? (swarm.services ?? []) : [] },
+    {
+      searched: searches ? (swarm.services ?? []) : [],
+      deployment: isWait ? { startedAt: undefined, firstSeen: new Map() } : undefined,
+    },
   );
   return { ...evidence, asked, results: evidence.tried.map(({ result }) => result) };
 }

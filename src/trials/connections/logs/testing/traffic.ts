@@ -43,16 +43,17 @@ interface Traffic {
   readonly lines?: readonly (readonly [number, string])[];
   readonly db?: Running;
   readonly front?: Running;
+  readonly isWait?: boolean;
 }
 
 /** Judges a log with one request for each of the last 300 seconds. `visitAt` gets a request's age. */
 export async function judgeTraffic(
   visitAt: (age: number) => Visit,
-  { format = traefik, routes = [route], age = 600, lines = [], db, front }: Traffic = {},
+  { format = traefik, routes = [route], age = 600, lines = [], db, front, isWait }: Traffic = {},
 ) {
   const requests = Array.from({ length: 300 }, (_, at) => [300 - at, format(visitAt(300 - at), at)] as const);
   const log = [...requests, ...lines].sort(([a], [b]) => b - a);
-  const judged = await judge(routes, { front: { logs: [log], ...front }, db: { age, ...db } });
+  const judged = await judge(routes, { front: { logs: [log], ...front }, db: { age, ...db } }, { isWait });
 
   const outages = [...judged.outages.values()];
   const messages = [
