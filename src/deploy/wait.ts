@@ -2,15 +2,15 @@
 import type { EngineClient } from '../client/engine-client';
 import type { Gate } from '../problems/gate';
 import type { Judgement } from '../problems/judgement';
+import { stops } from '../problems/judgement';
 import type { Problem } from '../problems/problem';
-import { dataLeftBehind } from '../rules/data/data-left-behind';
 import type { JudgedSwarm } from '../trials/doctor/judged';
 import { judgeSwarm } from '../trials/doctor/judged';
 import type { Excuse } from '../trials/doctor/known-faults';
+import type { Examination } from '../trials/doctor/report';
 import { markIgnored, markSilenced } from '../trials/doctor/report';
 import type { StackWaitOptions } from '../trials/doctor/wait';
 import { waitForStack } from '../trials/doctor/wait';
-import { isAccepted } from '../trials/judge/acceptance';
 import type { WaitOutcome } from './deploy';
 
 export interface WaitSettings extends Omit<StackWaitOptions, 'excuses'> {
@@ -23,15 +23,17 @@ export interface WaitSettings extends Omit<StackWaitOptions, 'excuses'> {
   readonly planned?: readonly Judgement[] | undefined;
 }
 
-/** The project silences only standing problems: not the failures of this deployment, nor data that it left behind. */
+/** The same judge decides which failing services the wait may leave out, and what its end means. */
 export async function awaitStack(client: EngineClient, stack: string, settings: WaitSettings): Promise<JudgedSwarm> {
   const { gate, ignored, isSilenced, planned } = settings;
-  const excuses: Excuse = async (problem, wasFailing) =>
-    isAccepted({ ...problem, stack }, gate.accept) || (wasFailing && isSilenced(problem));
+  const decide = async (found: Examination) =>
+    judgeSwarm(await markIgnored(await markSilenced(found, isSilenced), ignored), gate, stack, planned);
 
-  const waited = await waitForStack(client, stack, { ...settings, excuses });
-  const heard = await markSilenced(waited, (problem) => problem.code !== dataLeftBehind.code && isSilenced(problem));
-  return judgeSwarm(await markIgnored(heard, ignored), gate, stack, planned);
+  const wait = { stack, outcome: 'open', took: '', excused: '' } as const;
+  const excuses: Excuse = async (problem) =>
+    !(await decide({ problems: [problem], unchecked: [], wait })).judgements.some(stops);
+
+  return decide(await waitForStack(client, stack, { ...settings, excuses }));
 }
 
 export const outcomeOf = ({ status }: JudgedSwarm): WaitOutcome => (['well', 'failed', 'unchecked'] as const)[status];

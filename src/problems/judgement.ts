@@ -29,6 +29,7 @@ export type Excuse =
   | 'evidence'
   | 'only-in-spec'
   | 'outlasted'
+  | 'elsewhere'
   | 'new-volume'
   | 'passed-in-plan'
   | 'covered';

@@ -190,6 +190,22 @@ describe('a wait that asks a site', () => {
     expect(await text((second) => (second < 14 ? 503 : 200))).toContain('is well');
   });
 
+  it.each([
+    [[], true],
+    [['--accesslog=true'], false],
+  ])('advises an access log only if the proxy has none: %j', async (flags, advises) => {
+    const Mounts = [{ Type: 'bind', Source: '/var/run/docker.sock', Target: '/var/run/docker.sock' } as const];
+    const Args = ['--providers.swarm.exposedbydefault=false', '--entrypoints.web.address=:80', ...flags];
+    const route = { 'traefik.enable': 'true', 'traefik.http.services.app.loadbalancer.server.port': '80' };
+    const { text } = await wait({
+      proxy: { ...published, container: { Image: 'traefik:v3.6.12', Args, Mounts } },
+      app: { Labels: { ...Labels, ...route, 'traefik.http.routers.app.rule': 'Host(`shop.test`)' } },
+    });
+
+    expect(text).toContain('No request was seen');
+    expect(text.includes('turn on the access log of proxy')).toBe(advises);
+  });
+
   it('says that no request was seen if it has no site', async () => {
     expect((await wait({ cache })).text).toMatch(/is well .*\n {2}No request was seen/);
   });

@@ -8,15 +8,18 @@ import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { LogReader } from '../../observation/logs';
-import { breaks } from '../../problems/level';
+import { markAsNews, shortList } from '../../observation/swarm-problem';
 import { causeOf } from '../../rules/codes';
 import { brokenConnection } from '../../rules/connections/broken-connection';
 import type { ExaminedSwarm } from '../../rules/in-swarm';
 import type { Site } from '../../rules/routes/site-failed';
 import { findFailingSites, isFailingSite, siteFailed } from '../../rules/routes/site-failed';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
+import type { TriedConnection } from '../connections/connection';
+import { connectionKey } from '../connections/connection';
 import type { Deployment } from '../connections/logs/repeats';
 import { inStack } from '../connections/try-all';
+import { uncheckedConnections } from './broken';
 import { connectionsIn } from './examine';
 import type { Examination } from './report';
 import { listOpenQuestions, reportOf } from './report';
@@ -27,6 +30,8 @@ import { withTriedRepairs } from './try-repairs';
 export interface Look extends Examination {
   /** True if a server may still be starting, so that a later look may decide otherwise. */
   readonly isSettling?: boolean | undefined;
+  /** The proxies of the stack's routes that surely write no access log. */
+  readonly unloggedProxies?: readonly string[];
 }
 
 interface LookOptions extends Pick<Deployment, 'firstSeen'> {
@@ -59,13 +64,24 @@ export async function examineStack(
     const { problems, examined, lacksConnections, requests } = reportOf(cluster, stack, connections);
     if (!examined) return notExamined(cluster.unread?.slice(0, 1).map(({ why }) => why) ?? []);
 
+    const isDoubted = (one: TriedConnection) =>
+      one.result === 'not checked' && connections.doubted?.includes(connectionKey(one));
     return {
       problems: await withTriedRepairs({
         problems: [...problems, ...explainFailingSites(sites, connections.tried, cluster)],
         cluster,
         host,
       }),
-      unchecked: listOpenQuestions(cluster, stack, connections, sites),
+      unchecked: [
+        ...uncheckedConnections(connections.tried.filter(isDoubted)).map(markAsNews),
+        ...listOpenQuestions(
+          cluster,
+          stack,
+          { ...connections, tried: connections.tried.filter((one) => !isDoubted(one)) },
+          sites,
+        ),
+      ],
+      unloggedProxies: listUnloggedProxies(connections.tried, cluster),
       requests,
       lacksConnections,
       isSettling: connections.isSettling,
@@ -80,7 +96,26 @@ function notExamined(why: string | readonly Message[]): Look {
   return { problems: [], unchecked: [line], lacksConnections: true };
 }
 
-const noRequest = say("No request was seen. To judge what visitors get, add --url or turn on the proxy's access log.");
+const providerFlag = /^--providers\b/i;
+const accessLogFlag = /^--accesslog\b(?!=false)/i;
+
+/** Traefik takes its settings from one source, so flags show all of them. An empty log proves nothing. */
+function listUnloggedProxies(tried: readonly TriedConnection[], { services = [] }: ExaminedSwarm): string[] {
+  const proxies = new Set(tried.map(({ proxy }) => proxy));
+  return services.flatMap(({ Spec }) => {
+    const { Command = [], Args = [] } = Spec.TaskTemplate.ContainerSpec ?? {};
+    const hasFlag = (flag: RegExp) => [Command, Args].flat().some((word) => flag.test(word ?? ''));
+    return proxies.has(Spec.Name) && hasFlag(providerFlag) && !hasFlag(accessLogFlag) ? Spec.Name : [];
+  });
+}
+
+const describeNoRequest = ({ unloggedProxies = [] }: Look): Message =>
+  unloggedProxies.length > 0
+    ? say(
+        'No request was seen. To judge what visitors get, add --url or turn on the access log of {0}.',
+        shortList(unloggedProxies),
+      )
+    : say('No request was seen. To judge what visitors get, add --url.');
 
 /** Adds the sites' answers and the last look to what a wait has seen of the tasks. */
 export function completeWait(waited: Examination, sites: readonly Site[], look?: Look): Examination {
@@ -92,7 +127,7 @@ export function completeWait(waited: Examination, sites: readonly Site[], look?:
     const isNamed = faults.some((fault) =>
       fault.sites?.some(({ name }) => name === new URL(problem.subject.name).hostname),
     );
-    return { ...problem, fix, command, repair, endsWait: true, sites: isNamed ? [] : problem.sites };
+    return { ...problem, fix, command, repair, sites: isNamed ? [] : problem.sites };
   });
 
   const isSteady = waited.wait?.outcome === 'steady';
@@ -105,16 +140,12 @@ export function completeWait(waited: Examination, sites: readonly Site[], look?:
     ...waited,
     lacksConnections: isSteady && lacksConnections,
     problems: mergeByCause([...problems, ...failingSites]),
-    requests: lacksRequests ? [noRequest] : requests,
-    unchecked: [...sites.flatMap(describeProxyAnswers), ...unchecked, ...waited.unchecked],
+    requests: lacksRequests ? [describeNoRequest(look)] : requests,
+    unchecked: [...sites.flatMap(describeProxyAnswers).map(markAsNews), ...unchecked, ...waited.unchecked],
   };
 }
 
 const isHarm = ({ level, code }: SwarmProblem): boolean => level === 'harm' || code === brokenConnection.code;
-
-/** The tasks decide a wait, and so does a site that its visitors have found down. */
-const isOutage = ({ code, sites = [] }: SwarmProblem): boolean =>
-  code === brokenConnection.code && sites.some(({ isDown }) => isDown);
 
 const isSame = (a: SwarmProblem, b: SwarmProblem): boolean => a.code === b.code && a.subject.id === b.subject.id;
 
@@ -129,7 +160,5 @@ function addFaults(own: readonly SwarmProblem[], faults: readonly SwarmProblem[]
     const sites = faults.flatMap((fault) => (repeats(fault, problem) && fault.sites) || []);
     return { ...problem, evidence: [...problem.evidence, ...hints], sites };
   });
-  const concernsStack = (fault: SwarmProblem) => breaks(fault) || fault.serviceIDs !== undefined;
-  const others = faults.filter((fault) => concernsStack(fault) && !own.some((problem) => repeats(fault, problem)));
-  return [...completed, ...others.map((fault) => (isOutage(fault) ? { ...fault, endsWait: true } : fault))];
+  return [...completed, ...faults.filter((fault) => !own.some((problem) => repeats(fault, problem)))];
 }

@@ -6,8 +6,11 @@ import type { EarlierState } from '../../diagnosis/wait-scope';
 import { failedBefore, findEarlierFaults, findFaultsSeenBefore } from '../../diagnosis/wait-scope';
 import { say } from '../../formats/message';
 
-/** Says whether the wait may leave out a failing service. `wasFailing` is true if it surely failed before. */
-export type Excuse = (problem: SwarmProblem, wasFailing: boolean) => Promise<boolean>;
+/** Asks the judge whether a problem would pass, so that the wait may leave out its service. */
+export type Excuse = (problem: SwarmProblem) => Promise<boolean>;
+
+/** A wait has seen what one look can't: the service doesn't recover. */
+export const toLasting = (problem: SwarmProblem): SwarmProblem => ({ ...problem, level: 'failure', endsWait: true });
 
 export class KnownFaults {
   #earlier: ReadonlyMap<string, EarlierState> | undefined;
@@ -34,8 +37,7 @@ export class KnownFaults {
     for (const { service, state, pause } of services) {
       const sickness = state.kind === 'sick' ? (pause ?? state.problems[0]) : undefined;
       const fault = failures.find((failure) => failure.service === service)?.problem ?? sickness;
-      const wasFailing = this.#earlier.get(service.ID) === 'failing';
-      if (fault && (await this.excuses?.(fault, wasFailing))) this.#excused.set(service.ID, fault);
+      if (fault && (await this.excuses?.(this.explain(toLasting(fault))))) this.#excused.set(service.ID, fault);
     }
     return this.#excused.size > before;
   }
@@ -54,6 +56,6 @@ export class KnownFaults {
             subject.name,
           );
     const advice = endsWait ? [say('To deploy beside this fault, add --accept {0}:{1}.', code, subject.name)] : [];
-    return { ...problem, evidence: [...evidence, history, ...advice] };
+    return { ...problem, wasFailing: earlier === 'failing', evidence: [...evidence, history, ...advice] };
   };
 }

@@ -21,7 +21,7 @@ it('a wait that has seen the stack before knows an earlier fault, also after its
 
   let now = 0;
   const clock = { now: () => now, sleep: (time: number) => trial.pass(time).then(() => (now += time)) };
-  const options = { timeout: 20_000, clock, excuses: async (_: unknown, wasFailing: boolean) => wasFailing };
+  const options = { timeout: 20_000, clock, excuses: async ({ wasFailing = false }) => wasFailing };
   const known = await waitForStack(client, 'shop', { ...options, before });
   const guessed = await waitForStack(client, 'shop', options);
   await trial.close();

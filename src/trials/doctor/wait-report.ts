@@ -15,6 +15,7 @@ import { aboutService, shortList, verbatim } from '../../observation/swarm-probl
 import { rolledBack } from '../../rules/updates/rolled-back';
 import { describeWaitTimeout } from '../../rules/updates/wait-timeout';
 import type { KnownFaults } from './known-faults';
+import { toLasting } from './known-faults';
 import type { Examination } from './report';
 
 export interface WaitResult {
@@ -66,8 +67,7 @@ export function reportOfWait({
     const failure = failures.get(service);
     if (failure) return [failed(explain(failure.problem), failure.grace)];
     const troubles = state.problems.filter(({ level }) => level !== 'note').map(explain);
-    if (state.kind === 'well' || outcome === 'well') return troubles.slice(0, 1);
-    if (outcome && !isDeadDependency(entry)) return [];
+    if (state.kind === 'well' || (outcome && !isDeadDependency(entry))) return troubles;
 
     const [cause] = state.problems;
     if (cause && state.kind !== 'changing') return [failed(explain(entry.pause ?? cause))];
@@ -104,7 +104,6 @@ export function reportOfWait({
   };
 }
 
-/** A wait has seen what one look can't: the service doesn't recover. */
 function failed(problem: ServiceProblem, grace?: number): SwarmProblem {
   const limit =
     grace === undefined
@@ -115,7 +114,7 @@ function failed(problem: ServiceProblem, grace?: number): SwarmProblem {
             durationOf(grace),
           ),
         ];
-  return { ...problem, level: 'failure', endsWait: true, evidence: [...problem.evidence, ...limit] };
+  return { ...toLasting(problem), evidence: [...problem.evidence, ...limit] };
 }
 
 /** Names the services whose lifetime (one-shot or permanent) the wait has to guess, and the label that decides it. */

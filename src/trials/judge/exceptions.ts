@@ -4,14 +4,17 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { containsWords } from '../../formats/word-search';
 import type { SwarmProblem } from '../../observation/swarm-problem';
-import type { Age, Excuse, Judgement, Wording } from '../../problems/judgement';
+import type { Age, Excuse, Wording } from '../../problems/judgement';
 import type { Level } from '../../problems/level';
-import { isMilder } from '../../problems/level';
+import { breaks, isMilder } from '../../problems/level';
 import type { Problem } from '../../problems/problem';
-import { codesOf, firstService } from '../../problems/problem';
+import { firstService } from '../../problems/problem';
 import { causeOf } from '../../rules/codes';
+import { brokenConnection } from '../../rules/connections/broken-connection';
+import { dataLeftBehind } from '../../rules/data/data-left-behind';
 import { doubtPlace, isDataProblem } from '../../rules/data/left-data';
 import { movedData } from '../../rules/data/moved-data';
+import { siteFailed } from '../../rules/routes/site-failed';
 import { nodeSettings } from '../../rules/unchecked/node-settings';
 import { updateDeadlock } from '../../rules/updates/update-deadlock';
 import { updateStuck } from '../../rules/updates/update-stuck';
@@ -21,6 +24,8 @@ import type { Plan } from '../plan/plan';
 import { listRemovedServices } from '../plan/removed-services';
 import { changeOf, changesKey } from '../plan/verdict';
 import type { Facts } from './facts';
+import type { WaitedProblem } from './planned';
+import { isPlanned } from './planned';
 
 interface Case extends Facts {
   readonly age: Age;
@@ -43,7 +48,7 @@ const unlisted = { lowersTo: 'note', isListed: false } as const;
 const exceptions: readonly Exception[] = [
   {
     excuse: 'silenced',
-    applies: (problem, { silenced }) => silenced?.has(problem),
+    applies: (problem, { silenced, isWait }) => silenced?.has(problem) && !(isWait && isResultOfDeployment(problem)),
     reason: say('A comment or "ignore" silences it.'),
     ...unlisted,
   },
@@ -120,6 +125,13 @@ const exceptions: readonly Exception[] = [
     ...unlisted,
   },
   {
+    excuse: 'elsewhere',
+    applies: (problem: WaitedProblem, { isWait }) =>
+      isWait && !breaks(problem) && !problem.serviceIDs && problem.kind !== 'spec',
+    reason: say('It concerns the whole swarm, and breaks nothing.'),
+    ...unlisted,
+  },
+  {
     excuse: 'one-node',
     applies: (problem, { isOneNode }) => isOneNode && problem.level === 'warning' && causeOf(problem)?.isAboutNodeData,
     reason: say('Nothing in the project suggests a second node.'),
@@ -133,7 +145,7 @@ const exceptions: readonly Exception[] = [
   },
   {
     excuse: 'outlasted',
-    applies: (problem, { isWait }) => isWait && problem.level === 'failure' && !(problem as SwarmProblem).endsWait,
+    applies: (problem, { isWait }) => isWait && problem.level === 'failure' && !decidesWait(problem),
     reason: say('The deployment didn’t fail because of it.'),
     lowersTo: besideRunningTasks,
   },
@@ -213,15 +225,20 @@ function isSparedByTrial(problem: Problem, plan: Plan): boolean {
   return plan.refusal === undefined && !(isBroughtIn && plan.rollouts.some(({ service }) => service === name));
 }
 
-/** A task that fails during a wait always counts. */
-function hasPassedInPlan(problem: Problem, { planned = [] }: Case): boolean {
-  const names = [...(problem.services ?? []), problem.subject?.name];
-  const isSame = (old: Judgement) =>
-    [old.problem, ...(old.fileProblems ?? [])].flatMap(codesOf).some((code) => codesOf(problem).includes(code)) &&
-    old.services?.some((name) => names.includes(name));
+/** The tasks decide a wait, and so does a site that its visitors or the wait's own requests have found down. */
+function decidesWait({ code, endsWait, sites = [] }: WaitedProblem): boolean {
+  const isOutage = code === brokenConnection.code && sites.some(({ isDown }) => isDown);
+  return endsWait === true || code === siteFailed.code || isOutage;
+}
 
-  const isExcused = ({ age, excuse }: Judgement) => age === 'old' || excuse === 'new-volume';
-  return !(problem as SwarmProblem).endsWait && planned.some((old) => isExcused(old) && isSame(old));
+/** Only a standing problem can be silenced: not a failure of this deployment, nor data that it has left behind. */
+const isResultOfDeployment = (problem: WaitedProblem): boolean =>
+  problem.code === dataLeftBehind.code || (decidesWait(problem) && !problem.wasFailing);
+
+/** Tasks that begin to fail during a wait are news, whatever their files have long risked. */
+function hasPassedInPlan(problem: WaitedProblem, { planned = [] }: Case): boolean {
+  const passed = planned.filter(({ age, excuse }) => age === 'old' || excuse === 'new-volume');
+  return (!problem.endsWait || problem.wasFailing === true) && isPlanned(problem, passed);
 }
 
 function besideRunningTasks(problem: Problem): Level {

@@ -12,6 +12,7 @@ import { findAcceptingComment, writeAcceptingComment } from './comments';
 import { findException } from './exceptions';
 import type { Facts } from './facts';
 import { findFileProblemsBehind, isMistake } from './links';
+import { isPlanned } from './planned';
 import { isUsual } from './usual';
 import { describeProblem } from './wording';
 
@@ -60,6 +61,10 @@ function decide<One extends Problem>(weighed: Weighed<One>, facts: Facts): Judge
 
   if (isAccepted(problem, gate.accept, weighed.fileProblems))
     return { ...weighed, outcome: 'accepted', reason: say('--accept names it.') };
+
+  const acceptedInPlan = facts.planned?.filter(({ outcome }) => outcome === 'accepted') ?? [];
+  if (isPlanned(problem, acceptedInPlan))
+    return { ...weighed, outcome: 'accepted', reason: say('You have accepted it in the plan.') };
 
   const acceptedAt = findAcceptingComment(weighed, facts);
   if (acceptedAt) {
