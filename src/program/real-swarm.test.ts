@@ -145,7 +145,9 @@ describe('commands that connect to a running swarm', () => {
     await exportCommand(['--cluster', saved, 'shop']);
     expect(out).toContain(`      DB_PASSWORD: \${DB_PASSWORD:?}\n      MODE: \${MODE:?}\n`);
     expect(await plan(['--cluster', saved, '--detailed-exitcode', '--format', 'markdown', stack])).toBe(2);
-    expect(out).toContain('| ~ service `shop_web` | updated in place, its tasks stay | `deploy.replicas: 2 → 1` |');
+    expect(out).toContain(
+      '| ~ service `shop_web` | updated in place, it keeps 1 of 2 tasks | `deploy.replicas: 2 → 1` |',
+    );
     expect(await plan(['--detailed-exitcode', path.join(folder, 'none.yml')])).toBe(1);
   });
 

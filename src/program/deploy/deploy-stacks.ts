@@ -76,6 +76,7 @@ async function sendInTurn(run: Run, session: Session, planned: readonly Planned[
   // A site that is down may need all of the stacks, so only the last wait asks for it.
   const upBefore = planned.length > 1 ? await findWorkingSites(run.urls) : [];
   const begun: Promise<unknown>[] = [];
+  const printed = new Set<string>();
   let isStopped = false;
   let outdated: unknown;
 
@@ -85,7 +86,7 @@ async function sendInTurn(run: Run, session: Session, planned: readonly Planned[
     // A later stack may need the networks of an earlier one, so its specs get their IDs only now.
     const change = await release.prepare(run.client);
     const own = { ...session, alwaysWaits: isLast && urls.length > 0 };
-    const confirmed = { session: own, release, change, planned: plan.judgements, urls, reading, onRunning };
+    const confirmed = { session: own, release, change, planned: plan.judgements, urls, reading, printed, onRunning };
 
     const result = { ...(await deployWithOutput(run, confirmed)), stack, urls };
     isStopped ||= hasGoneWrong(result);

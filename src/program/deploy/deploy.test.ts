@@ -7,6 +7,9 @@ import { stateFolder } from '../../client/node/home';
 import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { listenHttp } from '../../simulation/engine/listeners/http-listener';
+import { Random } from '../../simulation/runtime/random';
+import { deployStack, loadStack } from '../../stack';
+import { traefik } from '../../trials/connections/testing/stacks';
 import { plan, planWithoutProject } from '../plan';
 import { folderWith, run } from '../testing/run';
 import { deploy } from './command';
@@ -159,7 +162,7 @@ it('an edited secret is rolled out, unless a database would keep its old passwor
 
   fs.writeFileSync(`${folder}/key`, 'two');
   const rotated = await start('--yes', '-c', 's.yml', 'shop');
-  expect([rotated.status, rotated.out]).toEqual([0, expect.stringContaining('shop_key_v2')]);
+  expect([rotated.status, rotated.out]).toEqual([0, expect.stringContaining('secrets: shop_key → shop_key_v2')]);
   expect(rotated.out).not.toContain('another order');
 
   fs.writeFileSync(`${folder}/password`, 'two');
@@ -273,6 +276,61 @@ it.each([
     expect(out.includes('Jana Novak')).toBe(isQuoted);
   },
 );
+
+const routeLabels = (port: number) => ({
+  'traefik.enable': 'true',
+  'traefik.http.routers.site.rule': 'Host(`shop.test`)',
+  'traefik.http.services.site.loadbalancer.server.port': String(port),
+});
+const cacheClient = (host: string) => ({ image: 'acme/client:1', environment: { CACHE_URL: `redis://${host}:6379` } });
+/** Each has the services of a fault, and the value that accepts it if the plan doesn't pass it as old. */
+const oldFaults: readonly (readonly [services: object, accepted?: string])[] = [
+  [{ proxy: traefik(), site: { image: 'nginx', deploy: { labels: routeLabels(8080) } } }],
+  [{ client: cacheClient('cache'), cache: { image: 'redis:7', networks: ['back'] } }],
+  [{ client: cacheClient('localhost'), cache: { image: 'redis:7' } }],
+  [{ client: cacheClient('cache'), cache: { image: 'redis:7', deploy: { replicas: 2 } }, other: cacheClient('cache') }],
+  [{ cron: { image: 'alpine', command: ['sh', '-c', 'exit 3'] } }, 'crash-loop:cron'],
+  [{ gpu: { image: 'nginx', deploy: { placement: { constraints: ['node.labels.gpu==1'] } } } }, 'no-suitable-node:gpu'],
+];
+const harmlessChanges = [{ image: 'alpine:3.21' }, { environment: { MODE: 'fast' } }, { labels: { team: 'shop' } }];
+
+it.each(oldFaults.map((_, at) => at))('an old or accepted fault (%i) fails no wait, but a new one does', async (at) => {
+  const [fault, accepted] = oldFaults[at] ?? [];
+  const change = new Random(at + Number(process.env.SEED ?? 0)).pick(harmlessChanges);
+  const { folder, client, start } = await openSwarm();
+  // The plan can't know what an earlier release has left in the volume.
+  const fileWith = (script: string, more = {}) => {
+    const command = ['sh', '-c', `cd /var/lib/postgresql/data; ${script}; sleep 99999`];
+    const worker = { ...database(17), image: 'alpine', command, ...more };
+    return JSON.stringify({ services: { ...fault, worker }, volumes: { rows: {} }, networks: { back: {} } });
+  };
+  const release = (text: string, ...args: string[]) => {
+    fs.writeFileSync(`${folder}/shop.yml`, text);
+    return start(
+      '--yes',
+      '--stack',
+      'shop',
+      `${folder}/shop.yml`,
+      ...(accepted ? ['--accept', accepted] : []),
+      ...args,
+    );
+  };
+
+  const { config } = loadStack({ files: [{ name: 'shop.yml', text: fileWith('touch bad') }], folder, env: {} });
+  await deployStack(client, config, { stack: 'shop' }, { read: async () => new Uint8Array(), out() {}, err() {} });
+  await client.lab.step({ milliseconds: 120_000 });
+
+  const harmless = await release(fileWith('true', change), '--failure-action', 'rollback');
+  expect(harmless, harmless.out).toMatchObject({ status: 0, out: expect.stringContaining('It runs release 2.') });
+
+  const broken = await release(fileWith('if [ -f bad ]; then exit 1; fi', change));
+  expect(broken, broken.out).toMatchObject({
+    status: 1,
+    out: expect.stringMatching(/^error: .*shop_worker.*^The deployment of shop has failed/ms),
+  });
+  expect(broken.out).not.toContain('docker service rollback');
+  expect(broken.err).toMatch(/swarmscope deploy --rollback .*\n$/);
+});
 
 it('a rollback removes a new service that runs, and stops one that had no replica', async () => {
   const { release, start, images } = await openSwarm();

@@ -15,7 +15,8 @@ import { describeRecord } from '../../stack/releases/words';
 import type { JudgedSwarm } from '../../trials/doctor/judged';
 import type { SharedReading } from '../../trials/doctor/shared-reading';
 import { shownRefusal } from '../../trials/plan/credentials';
-import { reportOfSwarm, reportOfWellStack } from '../../trials/report/of-swarm';
+import { reportOfFailedStack, reportOfSwarm, reportOfWellStack } from '../../trials/report/of-swarm';
+import type { Report } from '../../trials/report/report';
 import type { AppliedChange } from '../../trials/run/prepared/apply';
 import { describeStep } from '../../trials/run/prepared/apply';
 import type { PreparedChange, Step } from '../../trials/run/prepared/prepare';
@@ -43,6 +44,8 @@ interface ConfirmedRelease {
   readonly planned: readonly Judgement[];
   readonly urls: readonly URL[];
   readonly reading?: SharedReading | undefined;
+  /** The lines below the results of the run's earlier stacks. A piece of advice comes only once. */
+  readonly printed?: Set<string>;
   /** Called when all new tasks run, although they may still fail. */
   readonly onRunning?: () => void;
 }
@@ -88,7 +91,7 @@ export async function deployWithOutput(run: Run, confirmed: ConfirmedRelease): P
   if (signal.aborted) await new Promise(() => {});
 
   if (waitError && ended.outcome !== 'replaced') printError(messageOf(waitError));
-  printResult(run, stack, ended, judged);
+  printResult(run, confirmed, ended, judged);
   return ended;
 }
 
@@ -120,7 +123,19 @@ function awaitServices(
   });
 }
 
-function printResult(run: Run, stack: string, ended: EndedRelease, judged: JudgedSwarm | undefined): void {
+function printWell(run: Run, report: Report, printed = new Set<string>()): void {
+  const swarm = report.basis.swarm.filter((line) => !printed.has(line));
+  for (const line of swarm) printed.add(line);
+  printReport(run, { ...report, basis: { ...report.basis, swarm } });
+}
+
+function printResult(
+  run: Run,
+  confirmed: ConfirmedRelease,
+  ended: EndedRelease,
+  judged: JudgedSwarm | undefined,
+): void {
+  const { stack } = confirmed.release.history;
   const { outcome, applied, record, replaced, staying = [] } = ended;
   const release = record ? `Release ${record.number} of ${stack}` : `The stack ${stack}`;
 
@@ -129,7 +144,12 @@ function printResult(run: Run, stack: string, ended: EndedRelease, judged: Judge
     printError(`${release} has been replaced by ${who}, which has changed ${shortList(replaced.services)}`);
   } else if (outcome === 'abandoned') tell(`${release} is sent. Its result wasn't awaited.`);
   else if (judged && outcome === 'well')
-    printReport(run, run.values.verbose ? reportOfSwarm(judged) : reportOfWellStack(judged, record?.number));
+    printWell(
+      run,
+      run.values.verbose ? reportOfSwarm(judged) : reportOfWellStack(judged, record?.number),
+      confirmed.printed,
+    );
+  else if (judged?.status === 1 && record && !run.values.verbose) printReport(run, reportOfFailedStack(judged));
   else if (judged && judged.status !== 0) printReport(run, reportOfSwarm(judged));
   else if (outcome === 'unchecked') printError(`the swarm can't be read, so the result of ${stack} is unknown`);
 

@@ -28,6 +28,16 @@ it.each<[string, Task[], number, boolean]>([
   expect(precedentsOf(service, observed, swarmAt(now, [service], tasks)).length > 0).toBe(repeats);
 });
 
+it("a copy's tasks exit with the code in the error, although an engine may leave the container's code at 0", () => {
+  const tasks = twice(1).map((task) => ({
+    ...task,
+    Endpoint: { Spec: {} },
+    Status: { ...task.Status, ContainerStatus: { ContainerID: 'c', PID: 0, ExitCode: 0 } },
+  }));
+  const [first] = precedentsOf(service, tasks, swarmAt(200, [service], tasks));
+  expect(first).toMatchObject({ Kind: 'exits', ExitCode: 1 });
+});
+
 it('exits with 0 stay unclear for a plan until a task is seen running', () => {
   const isUnclearWith = (current: Task) =>
     hasUnclearExits('app', { services: [service], tasks: [current, ...twice(0)], time: at(200) });

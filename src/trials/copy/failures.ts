@@ -13,6 +13,7 @@ import { imageMissing } from '../../rules/images/image-missing';
 import { subnetOverlap } from '../../rules/networks/subnet-overlap';
 import { heldPort } from '../../rules/ports/held-port';
 import { bindPathMissing } from '../../rules/tasks/bind-path-missing';
+import { exitStatusOf } from '../../rules/tasks/failures';
 import { failedMount, missingCommand, otherPlatform } from '../../rules/tasks/start-failed';
 import type { Outcome, Precedent, Trait } from '../../simulation/swarm/precedent';
 import { precedentFor, precedentOf } from '../../simulation/swarm/precedent';
@@ -98,12 +99,14 @@ export function hasUnclearExits(name: string, { services, tasks = [], time }: Cl
   return slots.some(isUnclear);
 }
 
-function outcomeOf({ Spec, Status: { State, Err = '', ContainerStatus } }: Task): Outcome {
+function outcomeOf(task: Task): Outcome {
+  const { Spec, Status } = task;
+  const { State, Err = '' } = Status;
   if (State === 'rejected') return { Kind: 'rejected', Err };
   const hasExited = State === 'complete' || /^task: non-zero exit \(\d+\)$/.test(Err);
   // Predict a plain exit only without a health check: with one, a task that exits early never reaches the state
   // `running`.
   const isChecked = Spec.ContainerSpec?.Healthcheck?.Test?.[0]?.startsWith('CMD');
-  if (hasExited && !isChecked) return { Kind: 'exits', ExitCode: ContainerStatus?.ExitCode ?? 1 };
+  if (hasExited && !isChecked) return { Kind: 'exits', ExitCode: State === 'complete' ? 0 : exitStatusOf(task) };
   return { Kind: 'failed', Err: Err || 'the container ends or is unhealthy, as in the swarm' };
 }

@@ -32,6 +32,15 @@ describe("a plan's changes", () => {
     expect(changes({ isUntried: true })).toEqual({ rows: [], note: 'The changes are unknown.' });
   });
 
+  it.each([
+    [0, 'all its tasks stop'],
+    [1, 'updated in place, it keeps 1 of 2 tasks'],
+    [3, 'updated in place, its tasks stay'],
+  ])('say what becomes of two tasks if their service is scaled to %i', (count, effect) => {
+    const rollouts = [rollout('web', [2, Math.min(2, count), count])];
+    expect(changes({ services: [service('web', 'update')], rollouts })?.rows).toMatchObject([{ effect }]);
+  });
+
   it('have one row for each object, and no note', () => {
     const found = changes({
       objects: [

@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../formats/collections';
 import { formatDuration } from '../../formats/duration';
+import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { PlannedRollout, RolloutTask } from '../../observation/rollout';
 import { shortList } from '../../observation/swarm-problem';
@@ -27,13 +28,13 @@ const serviceChanges = {
   leave: ['none', say('not in the files any more; --prune removes it')],
 } as const;
 
-export function changesOf({ objects, services = [], isUntried }: Plan, words: Words): Report['changes'] {
+export function changesOf({ objects, services = [], rollouts, isUntried }: Plan, words: Words): Report['changes'] {
   if (isUntried) return { rows: [], note: 'The changes are unknown.' };
 
   const known = new Set(services.map(({ service }) => service));
   const others = objects.filter(({ kind, name }) => kind !== 'service' || !known.has(name));
   const changed = services.filter(({ change }) => change !== 'none');
-  const rows = [...others.map(objectRow), ...changed.map((service) => serviceRow(service, words))];
+  const rows = [...others.map(objectRow), ...changed.map((service) => serviceRow(service, rollouts, words))];
 
   const unknown = services.filter(({ isUnknown }) => isUnknown).map(({ service }) => service);
   const same = services
@@ -51,8 +52,20 @@ const objectRow = (object: ObjectChange): ChangeRow => ({
   fields: object.change === 'update' && object.kind !== 'service' ? ['labels'] : [],
 });
 
-function serviceRow({ service, change, reason, fields }: ServicePlan, words: Words): ChangeRow {
-  const [kindOfChange, effect] = serviceChanges[change];
+/** An update in place replaces no task, but fewer replicas or nodes end some. */
+function describeStops(rollout: PlannedRollout | undefined): Message | undefined {
+  const { before = 0, capacity = [] } = rollout ?? {};
+  const after = capacity.at(-1)?.running ?? before;
+  if (after >= before) return undefined;
+
+  return after === 0 ? say('all its tasks stop') : say('updated in place, it keeps {0} of {1} tasks', after, before);
+}
+
+function serviceRow(plan: ServicePlan, rollouts: Plan['rollouts'], words: Words): ChangeRow {
+  const { service, change, reason, fields } = plan;
+  const [kindOfChange, usual] = serviceChanges[change];
+  const stops = change === 'update' && describeStops(rollouts.find((rollout) => rollout.service === service));
+  const effect = stops || usual;
   return {
     kind: 'service',
     name: service,

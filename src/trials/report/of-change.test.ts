@@ -39,6 +39,14 @@ const mayMove = { leftData: [leftData({ level: 'doubt' })], services: [service('
 const unchecked = { path: 'a.yml', outcome: 'not-checked', ...unrendered, isDeployed: false } as const;
 const unchanged = { services: [service('web', 'none')] };
 
+it.each([
+  ['a service that only the files have lost', [{ services: [service('old', 'leave')] }], []],
+  ['an unsure file', [unchanged], [{ plan: planWith(), files: ['other.yml'] }]],
+])('"no service changes" agrees with the count, beside %s', (_, plans, unsure) => {
+  const text = reportText(report(plans, {}, { unsure }));
+  expect([text.includes('no service changes'), text.includes('1 service changes')]).toEqual([!unsure[0], !!unsure[0]]);
+});
+
 it.each<[string, Sketch[], Partial<Difference>?]>([
   ['2 stacks: nothing changes', []],
   ['2 stacks: nothing changes, and 2 older problems remain', [], { olderCount: 2 }],

@@ -78,7 +78,7 @@ export function reportOfChange(whole: readonly JudgedPlan[], options: ChangeRepo
   const uncheckedCount = unchecked.length - difference.files.filter(isInQuestion).length;
   const isRealUnchanged = plans.length + removed.length + repaired.length + uncheckedCount === 0;
   const isUnchanged = isRealUnchanged && unsure.length + unchecked.length === 0;
-  const real = isRealUnchanged ? undefined : changeVerdict(plans, problems, difference, unlisted);
+  const real = isRealUnchanged ? undefined : changeVerdict(plans, all, problems, difference, unlisted);
   const verdict = askAboutUnsure(real, difference) ?? addUnsure(real, unsure, 'the change would work');
   const counts = [
     serviceSentence(all),
@@ -150,6 +150,7 @@ function askAboutUnsure(real: Verdict | undefined, { files }: Difference): Verdi
 /** No headline promises anything while a stack or a proxy isn't checked. Any other file only gets a clause. */
 function changeVerdict(
   plans: readonly JudgedPlan[],
+  withUnsure: readonly JudgedPlan[],
   problems: readonly ReportedProblem[],
   difference: Difference,
   unlisted: readonly TriedConnection[],
@@ -163,15 +164,17 @@ function changeVerdict(
   const routes = describeUnlistedRoutes(unlisted);
   const removal = describeRemoval(difference);
 
-  const sound = routes ? `the tasks would start, but ${routes}` : describeSuccess(plans, removal);
+  const sound = routes ? `the tasks would start, but ${routes}` : describeSuccess(plans, withUnsure, removal);
   const clauses = isOpen ? [unchecked, removal] : [trouble ?? sound, removal, files.length > 0 && unchecked];
   const isClear = !trouble && !routes && !removal && files.length === 0;
   return { isClear, headline: clauses.filter(Boolean).join(', and ') };
 }
 
-function describeSuccess(plans: readonly JudgedPlan[], removal: string | undefined): string | undefined {
+function describeSuccess(plans: readonly JudgedPlan[], withUnsure: readonly JudgedPlan[], removal: string | undefined) {
   if (plans.some(hasChanges)) return 'the change would work, as far as it was checked';
-  return removal ? undefined : 'no service changes';
+  if (removal) return undefined;
+
+  return listChanging(withUnsure).length > 0 ? 'only the services of unsure files change' : 'no service changes';
 }
 
 function describeRemoval({ removedServices }: Difference): string | undefined {
@@ -189,10 +192,14 @@ function describeTrouble([worst]: readonly ReportedProblem[], { removed }: Diffe
   return `${isUntried ? '' : 'the tasks would start, but '}${worst.clause ?? 'the change needs attention'}${accepted}`;
 }
 
-function serviceSentence(plans: readonly JudgedPlan[]): string | undefined {
-  const names = plans
+/** A service that only the files have lost goes on running as it is. */
+const listChanging = (plans: readonly JudgedPlan[]): string[] =>
+  plans
     .flatMap(({ services = [] }) => services)
-    .flatMap(({ service, change }) => (change === 'none' ? [] : service));
+    .flatMap(({ service, change }) => (change === 'none' || change === 'leave' ? [] : service));
+
+function serviceSentence(plans: readonly JudgedPlan[]): string | undefined {
+  const names = listChanging(plans);
   if (names.length === 0) return undefined;
 
   return `${counted(names.length, 'service changes', 'services change')}: ${shortList(names)}.`;

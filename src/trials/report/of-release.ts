@@ -2,6 +2,7 @@
 import { english } from '../../formats/message';
 import { shortList } from '../../observation/swarm-problem';
 import type { Judgement } from '../../problems/judgement';
+import { oldBuild } from '../../rules/images/old-build';
 import type { JudgedPlan } from '../plan/plan';
 import { hasChanges, planSucceeds } from '../plan/verdict';
 import { changesOf } from './changes';
@@ -14,14 +15,18 @@ import { noBasis, withEntries } from './report';
 import { listDrawbacks } from './verdict';
 
 /** False for a caveat or a piece of advice that was as true before this release. */
-function isNews({ outcome, age, isUsual, problem }: Judgement): boolean {
+function isNews({ outcome, age, level, isUsual, problem }: Judgement, changesAnything: boolean): boolean {
   if (outcome !== 'passes') return true;
+  // Whoever deploys the same files again may expect a rebuilt image.
+  if (problem.code === oldBuild.code && level === 'note') return !changesAnything;
   return problem.kind !== 'limit' && age !== 'old' && age !== 'unknown' && !isUsual;
 }
 
 export function reportOfRelease(all: readonly JudgedPlan[], options: ReportOptions): Report {
   const { basis = noBasis, isVerbose } = options;
-  const plans = isVerbose ? all : all.map((plan) => ({ ...plan, judgements: plan.judgements.filter(isNews) }));
+  const changesAnything = all.some(hasChanges);
+  const keepNews = (plan: JudgedPlan) => plan.judgements.filter((one) => isNews(one, changesAnything));
+  const plans = isVerbose ? all : all.map((plan) => ({ ...plan, judgements: keepNews(plan) }));
 
   const [only, another] = plans;
   const whole =

@@ -36,9 +36,15 @@ export function reportOfSwarm(judged: JudgedSwarm): Report {
   };
 }
 
-/** The short report of a release that is well: its evidence, and only the problems that may stop a stricter gate. */
+/** Leaves out the notes, and the caveats that were as true before the release. */
+function shortReportOf(judged: JudgedSwarm): Report {
+  const news = judged.unchecked.filter(({ isNews }) => isNews).map(line);
+  return { ...reportOfSwarm(judged), sections: withEntries([{ title: 'Not checked', entries: entriesOf(news) }]) };
+}
+
+/** The short report of a release that is well, with its evidence. */
 export function reportOfWellStack(judged: JudgedSwarm, release: number | undefined): Report {
-  const { title, basis, problems, ...report } = reportOfSwarm(judged);
+  const { title, basis, ...report } = shortReportOf(judged);
   const evidence = judged.wait?.evidence?.map(line) ?? [];
   const own = release === undefined ? '' : ` It runs release ${release}.`;
 
@@ -46,9 +52,16 @@ export function reportOfWellStack(judged: JudgedSwarm, release: number | undefin
     ...report,
     title: title + own,
     basis: { ...basis, swarm: [...evidence.map((text) => `Seen: ${text}.`), ...basis.swarm] },
-    problems,
-    sections: [],
   };
+}
+
+/** The short report of a release that has failed. The caller names the way back for all of it, so no service gets its own. */
+export function reportOfFailedStack(judged: JudgedSwarm): Report {
+  const findings = judged.findings.map((one) => {
+    const rollsBack = one.problem.repair?.steps.some(({ kind }) => kind === 'rollback');
+    return rollsBack ? { ...one, problem: { ...one.problem, command: undefined } } : one;
+  });
+  return { ...shortReportOf({ ...judged, findings }), startsWithProblems: true };
 }
 
 /** Returns one entry for each kind of note. A note about a task quotes its log, so it stands alone. */

@@ -116,6 +116,8 @@ export interface Report {
   readonly verdict?: Verdict;
   /** If true, the text marks problems with the words "error" and "warning", and not with signs. */
   readonly usesWords?: boolean;
+  /** If true, a text has the title and its basis after the problems. */
+  readonly startsWithProblems?: boolean;
   readonly basis: Basis;
   /** The worst comes first. */
   readonly problems: readonly ReportedProblem[];

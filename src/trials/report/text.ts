@@ -45,9 +45,11 @@ export function reportText(unsafe: Report, palette: Palette = plainPalette): str
   const headline = palette.strong(verdict ? `${title}: ${tint(verdict.headline)}` : title);
   const changeLines = [...(changes?.rows ?? []).flatMap((row) => rowLines(row, palette)), changes?.note ?? []].flat();
 
+  const head = [headline, ...indented(basisLines(basis, palette))];
+  const entries = problems.map((problem) => (report.usesWords ? wordedLines : signedLines)(problem, palette));
+
   return paragraphs([
-    [headline, ...indented(basisLines(basis, palette))],
-    ...problems.map((problem) => (report.usesWords ? wordedLines : signedLines)(problem, palette)),
+    ...(report.startsWithProblems ? [...entries, head] : [head, ...entries]),
     counts,
     ...tables.map((table) => titled(table.title, tableLines(table))),
     ...sections.map((section) => titled(section.title, listLines(section.entries, palette))),

@@ -38,6 +38,7 @@ import { neighbourhood, networksNear } from '../../plan/neighbourhood';
 import type { Plan, PlanOptions } from '../../plan/plan';
 import { emptyFacts } from '../../plan/plan';
 import type { RequestedChange, ServicePlan } from '../../plan/services';
+import { joinVersionChanges } from '../../plan/version-changes';
 import { createObjectsOfCircles } from '../change/circles';
 import { EarlierState } from '../change/earlier-state';
 import { runToEnd } from '../change/end';
@@ -228,7 +229,10 @@ function requestedChanges(cluster: ClusterView, options: PlanOptions) {
   try {
     const changes = restoreWrittenChanges(compareStack(cluster, loaded.config, stack, showValues), options);
     for (const { service, change, fields } of changes)
-      requested.set(scopedName(stack, service), { change: change === 'remove' && !prune ? 'leave' : change, fields });
+      requested.set(scopedName(stack, service), {
+        change: change === 'remove' && !prune ? 'leave' : change,
+        fields: joinVersionChanges(fields, loaded.config),
+      });
     return { requested, staying: new Set(names.filter((name) => requested.get(name)?.change === 'none')) };
   } catch {
     // Ignore the error here: the deployment reports it at the right step.

@@ -1,0 +1,35 @@
+// Makes one change of a mount whose secret or config gives way to another version of itself.
+import type { FieldChange } from '../../stack/compare/compare-stack';
+import type { ComposeConfig } from '../../stack/compose/types';
+import { isVersionOf } from '../../stack/releases/versions';
+import type { YamlValue } from '../../stack/yaml/values';
+import { isMap } from '../../stack/yaml/values';
+import { isSameValue } from '../run/prepared/edits';
+
+const readMount = (value: YamlValue) => {
+  const { source, target = source, ...options } = isMap(value) ? value : { source: value };
+  return { source: String(source), place: { target, ...options } };
+};
+
+/** The files know only the new version, so a comparison shows the old one by its full name, and the new one by its key. */
+export function joinVersionChanges(fields: readonly FieldChange[], config: ComposeConfig): FieldChange[] {
+  const joined = [...fields];
+
+  for (const added of fields) {
+    const [kind] = added.path;
+    if ((kind !== 'secrets' && kind !== 'configs') || added.new === undefined) continue;
+
+    const { source, place } = readMount(added.new);
+    const { name = source } = config[kind][source] ?? {};
+    for (const removed of joined) {
+      const old = removed.path[0] === kind && removed.new === undefined && removed.old && readMount(removed.old);
+      const isVersion = old && (isVersionOf(name, old.source) || isVersionOf(old.source, name));
+      if (!old || !isVersion || !isSameValue(old.place, place)) continue;
+
+      joined[joined.indexOf(added)] = { path: added.path, old: old.source, new: name };
+      joined.splice(joined.indexOf(removed), 1);
+      break;
+    }
+  }
+  return joined;
+}
