@@ -163,7 +163,7 @@ it('an edited secret is rolled out, unless a database would keep its old passwor
   fs.writeFileSync(`${folder}/key`, 'two');
   const rotated = await start('--yes', '-c', 's.yml', 'shop');
   expect([rotated.status, rotated.out]).toEqual([0, expect.stringContaining('secrets: shop_key → shop_key_v2')]);
-  expect(rotated.out).not.toContain('another order');
+  expect(rotated.out).not.toMatch(/another order|the setting secrets/);
 
   fs.writeFileSync(`${folder}/password`, 'two');
   const stopped = await start('--yes', '-c', 's.yml', 'shop');

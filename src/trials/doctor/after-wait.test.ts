@@ -91,7 +91,7 @@ describe('a wait whose tasks are steady', () => {
     expect(reportText(reportOfSwarm(judgeSwarm(report, gate('failure'))))).toMatch(/warning: worker.*exit status 0/s);
     expect(reportText(reportOfSwarm(gated()))).toMatch(/^error: worker/m);
     expect(reportText(reportOfSwarm(gated()))).not.toContain('exit status 0');
-    expect(gated('login-refused:worker')).toMatchObject({ status: 0, judgements: [{ outcome: 'accepted' }] });
+    expect(gated('login-refused:worker')).toMatchObject({ status: 0, findings: [{ outcome: 'accepted' }] });
 
     const { status, judgements } = gated('broken-connection:cache');
     expect([status, idleAcceptances(judgements, ['broken-connection:cache'])]).toEqual([

@@ -11,8 +11,8 @@ const readMount = (value: YamlValue) => {
   return { source: String(source), place: { target, ...options } };
 };
 
-/** The files know only the new version, so a comparison shows the old one by its full name, and the new one by its key. */
-export function joinVersionChanges(fields: readonly FieldChange[], config: ComposeConfig): FieldChange[] {
+/** Files know only the new version, so a comparison with them has the old one's full name, and the new one's key. */
+export function joinVersionChanges(fields: readonly FieldChange[], config?: ComposeConfig): FieldChange[] {
   const joined = [...fields];
 
   for (const added of fields) {
@@ -20,7 +20,7 @@ export function joinVersionChanges(fields: readonly FieldChange[], config: Compo
     if ((kind !== 'secrets' && kind !== 'configs') || added.new === undefined) continue;
 
     const { source, place } = readMount(added.new);
-    const { name = source } = config[kind][source] ?? {};
+    const { name = source } = config?.[kind][source] ?? {};
     for (const removed of joined) {
       const old = removed.path[0] === kind && removed.new === undefined && removed.old && readMount(removed.old);
       const isVersion = old && (isVersionOf(name, old.source) || isVersionOf(old.source, name));

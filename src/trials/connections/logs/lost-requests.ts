@@ -14,7 +14,9 @@ export interface LostRequests {
 const rise = 3;
 /** In milliseconds: how far back requests count, and the longest pause between a route's last request and the first lost one. */
 const times = { window: 10 * minute, handover: 10_000 };
-/** Without a known change, a route has to have served so many requests, and to lose so many of its pages. */
+/** The part of a route's requests that has to be lost. */
+const minShares = { pages: 0.1, onePage: 0.25 };
+/** So many served requests show that a route is busy, and so many lost pages that no scanner asks for them. */
 const least = { served: 20, pages: 3 };
 
 export const isUnrouted = ({ status, traefik }: TimedRequest): boolean =>
@@ -46,27 +48,35 @@ export function findLostRequests(
   change: RouteChange | undefined,
   now: number,
 ): LostRequests | undefined {
-  const good = own.filter(({ status }) => status < 400);
+  const good = own.filter(({ status, time }) => status < 400 && time <= (change?.time ?? now));
   const paths = new Set(good.map(({ path }) => path));
   const hosts = new Set(good.map(({ host }) => host));
   const known = ofProxy.filter((request) => isUnrouted(request) && paths.has(request.path) && hosts.has(request.host));
 
-  const lost = change ? listRisen(known, change.time, now) : listHandedOver(own, known, now);
+  const lost = change ? listLostSince(change.time, own, known, now) : listHandedOver(own, known, now);
   const last = lost.at(-1);
   if (!last || last.time < now - times.window) return undefined;
 
-  // A proxy has no route for a moment while it replaces one, and then serves the same requests again.
-  const isBack = !change?.keptHosts.length && good.some(({ time, host }) => time > last.time && host === last.host);
-  if (isBack && lost.every(({ path }) => good.some((one) => one.time > last.time && one.path === path)))
-    return undefined;
+  // A proxy may have no route for a moment, and then serve everybody again.
+  if (own.filter(({ time }) => time > last.time).length >= least.served) return undefined;
 
-  const isLost = (host: string) => !good.some((one) => one.host === host && one.time > last.time);
-  const logged = [...new Set(lost.flatMap(({ host }) => host ?? []))];
-  const named = change?.lostHosts ?? [];
-  return {
-    requests: lost,
-    hosts: logged.length > 0 ? logged.filter((host) => named.includes(host) && isLost(host)) : named,
+  const isAsked = (name: string) => lost.some(({ host = name }) => host === name);
+  return { requests: lost, hosts: change?.lostHosts.filter(isAsked) ?? [] };
+}
+
+const countPages = (requests: readonly TimedRequest[]): number => new Set(requests.map(({ path }) => path)).size;
+
+/** Compares shares, because a busy log has a gap. A scanner asks for the front page too, so one page needs a larger share. */
+function listLostSince(start: number, own: readonly TimedRequest[], known: readonly TimedRequest[], now: number) {
+  const shareOf = (isCounted: (request: TimedRequest) => boolean) => {
+    const { length } = known.filter(isCounted);
+    return length && length / (length + own.filter(isCounted).length);
   };
+  const lost = listRisen(known, start, now);
+  const share = shareOf(({ time }) => time > start);
+  const minShare = countPages(lost) > 1 ? minShares.pages : minShares.onePage;
+
+  return share >= Math.max(minShare, rise * shareOf(({ time }) => time <= start)) ? lost : [];
 }
 
 /** A second deployment overwrites the previous spec. The log still shows a busy route whose visitors all lost it at once. */
@@ -76,5 +86,5 @@ function listHandedOver(own: readonly TimedRequest[], known: readonly TimedReque
   const wasBusy = own.filter(({ time }) => time > end - times.window).length >= least.served;
   const isAbrupt = (lost[0]?.time ?? now) - end <= times.handover && end > now - times.window;
 
-  return wasBusy && isAbrupt && new Set(lost.map(({ path }) => path)).size >= least.pages ? lost : [];
+  return wasBusy && isAbrupt && countPages(lost) >= least.pages ? lost : [];
 }

@@ -52,6 +52,12 @@ describe('requests that find no route', () => {
       ]);
   });
 
+  it("are a scanner's if the rule changed before the log begins", async () => {
+    const visitAt = (age: number): Visit => (age % 2 ? ['/', 404, true] : [pageAt(age), 200]);
+    const db = { ...changed(rule(staging), rule(shop)), updated: 9_000 };
+    expect((await judgeChange(visitAt, db, 'shop.test')).results).toEqual(['works']);
+  });
+
   it('keep a wait going while they are few', async () => {
     const visitAt = (age: number): Visit => (age < 3 ? allLost(age) : [pageAt(age), 200]);
     const db = { ...changed(rule(shop), rule(staging)), updated: 5 };

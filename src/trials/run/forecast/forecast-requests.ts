@@ -5,6 +5,7 @@ import { TrialCluster } from '../../copy/trial-cluster';
 import type { Guess } from '../../plan/guesses';
 import type { PlanOptions } from '../../plan/plan';
 import type { MadeChange } from '../../plan/services';
+import { joinVersionChanges } from '../../plan/version-changes';
 import type { TriedChange } from '../change/result';
 import { tryChange } from '../change/try-change';
 import { changesOf } from './changes';
@@ -55,7 +56,9 @@ async function send(trial: TrialCluster, cluster: ClusterView, requests: readonl
 
   return {
     ...(refusals.length > 0 && { refusal: refusals.join('\n') }),
-    requested: new Map(changes.map((change) => [change.name, change])),
+    requested: new Map(
+      changes.map((change) => [change.name, { ...change, fields: joinVersionChanges(change.fields) }]),
+    ),
     rolledBack: requests.filter(isRollback).flatMap(nameOf),
   };
 }
