@@ -326,7 +326,7 @@ it.each(oldFaults.map((_, at) => at))('an old or accepted fault (%i) fails no wa
   const broken = await release(fileWith('if [ -f bad ]; then exit 1; fi', change));
   expect(broken, broken.out).toMatchObject({
     status: 1,
-    out: expect.stringMatching(/^error: .*shop_worker.*^The deployment of shop has failed/ms),
+    out: expect.stringMatching(/^error: shop_worker keeps crashing.*^The deployment of shop has failed/ms),
   });
   expect(broken.out).not.toContain('docker service rollback');
   expect(broken.err).toMatch(/swarmscope deploy --rollback .*\n$/);

@@ -53,9 +53,11 @@ const objectRow = (object: ObjectChange): ChangeRow => ({
 });
 
 /** An update in place replaces no task, but fewer replicas or nodes end some. */
-function describeStops(rollout: PlannedRollout | undefined): Message | undefined {
-  const { before = 0, capacity = [] } = rollout ?? {};
-  const after = capacity.at(-1)?.running ?? before;
+function describeStops({ service, fields }: ServicePlan, rollouts: Plan['rollouts']): Message | undefined {
+  const scaled = fields.find(({ path }) => path.join('.') === 'deploy.replicas');
+  const rollout = rollouts.find((one) => one.service === service);
+  const before = scaled ? Number(scaled.old ?? 1) : (rollout?.before ?? 0);
+  const after = scaled ? Number(scaled.new ?? 1) : (rollout?.capacity.at(-1)?.running ?? before);
   if (after >= before) return undefined;
 
   return after === 0 ? say('all its tasks stop') : say('updated in place, it keeps {0} of {1} tasks', after, before);
@@ -64,7 +66,7 @@ function describeStops(rollout: PlannedRollout | undefined): Message | undefined
 function serviceRow(plan: ServicePlan, rollouts: Plan['rollouts'], words: Words): ChangeRow {
   const { service, change, reason, fields } = plan;
   const [kindOfChange, usual] = serviceChanges[change];
-  const stops = change === 'update' && describeStops(rollouts.find((rollout) => rollout.service === service));
+  const stops = change === 'update' && describeStops(plan, rollouts);
   const effect = stops || usual;
   return {
     kind: 'service',

@@ -7,6 +7,8 @@ import { oneLine } from '../../formats/one-line';
 import type { SwarmProblem } from '../../observation/swarm-problem';
 import { shortList } from '../../observation/swarm-problem';
 import type { Judgement } from '../../problems/judgement';
+import { rolledBack } from '../../rules/updates/rolled-back';
+import { updatePaused } from '../../rules/updates/update-paused';
 import type { JudgedSwarm } from '../doctor/judged';
 import type { Table } from '../doctor/sections';
 import { headlineOf, tablesOf } from '../doctor/sections';
@@ -45,21 +47,28 @@ function shortReportOf(judged: JudgedSwarm): Report {
 /** The short report of a release that is well, with its evidence. */
 export function reportOfWellStack(judged: JudgedSwarm, release: number | undefined): Report {
   const { title, basis, ...report } = shortReportOf(judged);
-  const evidence = judged.wait?.evidence?.map(line) ?? [];
+  const evidence = judged.wait?.evidence?.map(line).join('; ');
   const own = release === undefined ? '' : ` It runs release ${release}.`;
 
   return {
     ...report,
     title: title + own,
-    basis: { ...basis, swarm: [...evidence.map((text) => `Seen: ${text}.`), ...basis.swarm] },
+    basis: { ...basis, swarm: [...(evidence ? [`Seen: ${evidence}.`] : []), ...basis.swarm] },
   };
+}
+
+/** The evidence for an update that has ended starts with the reason, and ends with the engine's own message. */
+function putCauseFirst<One extends Judgement>(finding: One): One {
+  const { code, message, evidence: [cause, ...rest] = [] } = finding;
+  const isEffect = (code === updatePaused.code || code === rolledBack.code) && rest.length > 0;
+  return isEffect && cause ? { ...finding, message: cause, evidence: rest.toSpliced(-1, 0, message) } : finding;
 }
 
 /** The short report of a release that has failed. The caller names the way back for all of it, so no service gets its own. */
 export function reportOfFailedStack(judged: JudgedSwarm): Report {
   const findings = judged.findings.map((one) => {
     const rollsBack = one.problem.repair?.steps.some(({ kind }) => kind === 'rollback');
-    return rollsBack ? { ...one, problem: { ...one.problem, command: undefined } } : one;
+    return putCauseFirst(rollsBack ? { ...one, problem: { ...one.problem, command: undefined } } : one);
   });
   return { ...shortReportOf({ ...judged, findings }), startsWithProblems: true };
 }

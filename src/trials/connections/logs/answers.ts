@@ -247,9 +247,11 @@ export function describeRoute(
   const refused = new Set(listFailures(pages));
   const visits = counted.map((request) => (refused.has(request) ? { ...request, isFailure: true } : request));
   if (!first && !doubt && rollout) {
-    const byAuthor = groupBy(visits, rollout.authorOf);
-    const ofNew = byAuthor.get('new');
-    return ofNew ? [describeVisits(site, ofNew, byAuthor.get('old') ?? [])] : [];
+    // A request that has reached no task is lost through the update, whichever task it was meant for.
+    const isLost = (request: TimedRequest) => isUnreached(request) || request.status === abandoned;
+    const earlier = visits.filter(({ time }) => time < rollout.start);
+    const own = visits.slice(earlier.length).filter((one) => isLost(one) || rollout.authorOf(one) === 'new');
+    return own.length > 0 ? [describeVisits(site, own, earlier)] : [];
   }
 
   const start = counted.findIndex((request) => (first ? request.time >= first.time : request.time > since));

@@ -110,9 +110,9 @@ describe('while an update replaces two tasks, 25 and 3 seconds ago', () => {
     expect(text).toContain('/checkout failed (2 × 500), but they are too few');
   });
 
-  it("the share of good answers is the new tasks' own", async () => {
-    const { text } = await judgeTraffic(checkout(200, 200), { format, db });
-    expect(text).toBe('Good answers from shop.test: 12 of 12 (12 × 200) now, and 288 of 288 (288 × 200) before.');
+  it("the share of good answers is the new tasks' own, with the requests that the update has lost", async () => {
+    const { text } = await judgeTraffic((age) => ['/', age === 28 ? 502 : 200], { format, db });
+    expect(text).toMatch(/: 12 of 13 \(1 × 502, 12 × 200\) now, and 270 of 270 /);
   });
 
   it.each([

@@ -6,9 +6,8 @@ import type { LoggedSwarm } from './logged-swarm';
 import type { TimedRequest } from './route-requests';
 
 export interface Rollout {
-  /** The services whose tasks it has replaced. */
-  readonly servers: readonly string[];
-  /** The time from which new tasks could answer, in milliseconds since 1970. */
+  /** The start of the update, and the time from which new tasks could answer, in milliseconds since 1970. */
+  readonly start: number;
   readonly from: number;
   /** Says which tasks have answered a request. Only Traefik logs that, and not if it asks a virtual IP. */
   authorOf(request: TimedRequest): 'new' | 'old' | 'either';
@@ -24,8 +23,9 @@ export function findRollout(
   { ready, since }: { readonly ready: number; readonly since: number },
   logged: LoggedSwarm,
 ): Rollout | undefined {
+  const startOf = (name: string) => Date.parse(logged.service(name)?.UpdateStatus?.StartedAt ?? '');
   const listNewTasks = (name: string) => {
-    const start = Date.parse(logged.service(name)?.UpdateStatus?.StartedAt ?? '');
+    const start = startOf(name);
     return logged.keepsCrashing(name)
       ? []
       : logged.tasksOf(name).filter(({ CreatedAt }) => Date.parse(CreatedAt) >= start);
@@ -50,5 +50,5 @@ export function findRollout(
     if (namesTasks && ipaddr.isValid(server) && !present.has(server)) return 'old';
     return time > since ? 'new' : 'either';
   }
-  return { servers, from, authorOf };
+  return { start: Math.max(ready, Math.min(...servers.map(startOf))), from, authorOf };
 }
