@@ -186,7 +186,7 @@ async function addVisitors(plan: JudgedPlan | undefined, cluster: ClusterView | 
   if (!plan || !cluster || !losesHost || (context ?? host) === undefined) return plan;
 
   const { withSwarm } = await import('./real-swarm');
-  const { addHostsInUse } = await import('../trials/plan/hosts-in-use');
+  const { addHostsInUse } = await import('../trials/analysis/hosts-in-use');
   const swarm = { ...cluster, now: Date.parse(cluster.time ?? '') || Date.now() };
   const asked = url.map((address) => new URL(address).hostname);
   return withSwarm({ context, host }, (client) =>

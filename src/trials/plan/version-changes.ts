@@ -1,10 +1,10 @@
 // Makes one change of a mount whose secret or config gives way to another version of itself.
+import { isEqual } from 'es-toolkit/predicate';
 import type { FieldChange } from '../../stack/compare/compare-stack';
 import type { ComposeConfig } from '../../stack/compose/types';
 import { isVersionOf } from '../../stack/releases/versions';
 import type { YamlValue } from '../../stack/yaml/values';
 import { isMap } from '../../stack/yaml/values';
-import { isSameValue } from '../run/prepared/edits';
 
 const readMount = (value: YamlValue) => {
   const { source, target = source, ...options } = isMap(value) ? value : { source: value };
@@ -24,7 +24,7 @@ export function joinVersionChanges(fields: readonly FieldChange[], config?: Comp
     for (const removed of joined) {
       const old = removed.path[0] === kind && removed.new === undefined && removed.old && readMount(removed.old);
       const isVersion = old && (isVersionOf(name, old.source) || isVersionOf(old.source, name));
-      if (!old || !isVersion || !isSameValue(old.place, place)) continue;
+      if (!old || !isVersion || !isEqual(old.place, place)) continue;
 
       joined[joined.indexOf(added)] = { path: added.path, old: old.source, new: name };
       joined.splice(joined.indexOf(removed), 1);

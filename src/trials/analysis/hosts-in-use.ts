@@ -6,8 +6,8 @@ import type { Gate } from '../../problems/gate';
 import type { Judgement } from '../../problems/judgement';
 import { findUseOfHosts } from '../connections/logs/used-hosts';
 import { judge } from '../judge/judge';
-import { isConnectionProblem } from './connection-problem';
-import type { JudgedPlan } from './plan';
+import { isConnectionProblem } from '../plan/connection-problem';
+import type { JudgedPlan } from '../plan/plan';
 
 export interface HostEvidence {
   readonly swarm: Observation;
