@@ -21,6 +21,8 @@ export interface SwarmProblem extends Problem {
   readonly subject: Subject;
   /** True if a wait has failed because of it. */
   readonly endsWait?: boolean | undefined;
+  /** True if its service is unchanged, and was failing before the deployment that a wait follows. */
+  readonly wasFailing?: boolean | undefined;
   /** True for a mistake in a spec that another problem shows, or quotes as its possible cause. */
   readonly isEvidence?: boolean;
   /** The sites that fail for this cause. The report's first line names them. */
@@ -65,7 +67,11 @@ export interface ServiceProblem extends SwarmProblem {
 export interface Unchecked extends Message {
   /** A few words for a limit that most reports have. The command prints all of these in one line. */
   readonly topic?: Message;
+  /** True for a doubt that the logs raise now, which even the short report of a release prints. */
+  readonly isNews?: boolean;
 }
+
+export const markAsNews = (line: Message): Unchecked => ({ ...line, isNews: true });
 
 export const standingLimit = (topic: Message, line: Message): Unchecked => ({ ...line, topic });
 

@@ -32,10 +32,7 @@ export function describeRunningReleases(plans: readonly Plan[], cluster: Cluster
       newest?.result !== 'found' && listForeignChanges(readState(cluster ?? {}, stack), records).length > 0;
     return newest ? { stack, newest, isEdited } : [];
   });
-  if (running.length > maxSentences)
-    return [
-      `It replaces these releases: ${running.map(({ stack, newest }) => `${stack} ${newest.number}`).join(', ')}.`,
-    ];
+  if (running.length > maxSentences) return [`It replaces the running releases of ${running.length} stacks.`];
 
   return running.map(({ stack, newest, isEdited }) => {
     const since = isEdited ? ', which another tool has changed since' : '';

@@ -3,9 +3,11 @@ import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { stackLabel } from '../../stack';
+import { judgeSwarm } from './judged';
 import { readForReport } from './read-for-report';
 import type { Examination } from './report';
 import { markIgnored, reportOf, withFailure } from './report';
+import { waitFor } from './testing/problems';
 
 /** Examines a swarm on which two stacks have the name `app` on one network. */
 async function reportWith(Env: string[]): Promise<Examination> {
@@ -33,9 +35,13 @@ it('a problem can be ignored by its code, unless it has ended a wait', async () 
   const report = withFailure(await reportWith([]), 'probe', new Error('no image'));
   const problems = report.problems.map((one) => ({ ...one, endsWait: one.level === 'failure' }));
   const ignored = async (found: Examination, ...codes: string[]) =>
-    (await markIgnored(found, codes)).problems.flatMap(({ code, isSilenced }) => (isSilenced ? code : []));
+    judgeSwarm(await markIgnored(found, codes)).judgements.flatMap(({ code, outcome }) =>
+      outcome === 'silenced' ? code : [],
+    );
 
   expect(await ignored(report, 'ambiguous-name')).toEqual(['ambiguous-name']);
   expect(await ignored(report, 'probe-failed')).toEqual(['probe-failed']);
-  expect(await ignored({ ...report, problems }, 'probe-failed', 'ambiguous-name')).toEqual(['ambiguous-name']);
+  expect(await ignored({ ...report, problems, wait: waitFor('failed') }, 'probe-failed', 'ambiguous-name')).toEqual([
+    'ambiguous-name',
+  ]);
 });

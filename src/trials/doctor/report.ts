@@ -194,13 +194,13 @@ function unreadOnManager({ onManager, services: all }: ExaminedSwarm, services: 
   return onManager.unread.filter(({ owner }) => isNear(byID(all, owner))).map(({ why }) => why);
 }
 
-/** Marks the silenced problems for the judge. Without the one that has ended a wait, nothing would show that the others are well. */
+/** Marks the silenced problems for the judge. */
 export async function markSilenced(
   report: Examination,
   isSilenced: (problem: ExaminedProblem) => boolean | Promise<boolean>,
 ): Promise<Examination> {
   const mark = async (problem: ExaminedProblem) =>
-    !problem.endsWait && (await isSilenced(problem)) ? { ...problem, isSilenced: true } : problem;
+    (await isSilenced(problem)) ? { ...problem, isSilenced: true } : problem;
   return { ...report, problems: await Promise.all(report.problems.map(mark)) };
 }
 
