@@ -9,6 +9,7 @@ import { isProvenBy } from '../rules/cause';
 import { fixedContents } from '../rules/secrets/fixed-contents';
 import { namesByID } from '../stack/compare/compare-stack';
 import { stackLabel } from '../stack/convert/namespace';
+import { runsOnce } from '../stack/releases/order';
 import type { CreatedObject, ReleaseRecord } from '../stack/releases/record';
 import { readRecords } from '../stack/releases/record';
 import { pollStack } from '../trials/doctor/poll-stack';
@@ -42,6 +43,8 @@ export interface WaitRequest {
   readonly before: Observation;
   /** Set if the wait is only for the prerequisites of the next service. */
   readonly only?: readonly string[];
+  /** A rollback runs no job, so a failure of these says nothing about its result. */
+  readonly earlierJobs: readonly string[];
   /** True if another client has overwritten one of these services. The wait can then end. */
   isOverwritten(services: readonly Service[]): boolean;
 }
@@ -112,9 +115,10 @@ interface Run extends Session {
 }
 
 /** A wait that breaks off has seen no result. */
-function wait({ dialogs, before, expected }: Run, only?: readonly string[]): Promise<WaitOutcome> {
+function wait({ dialogs, release, before, expected }: Run, only?: readonly string[]): Promise<WaitOutcome> {
   const isOverwritten = (services: readonly Service[]) => expected.listOverwritten(services).length > 0;
-  return dialogs.wait({ before, only, isOverwritten }).catch(() => 'unchecked');
+  const earlierJobs = release.details.restores === undefined ? [] : release.state.filter(runsOnce).map(({ Name }) => Name);
+  return dialogs.wait({ before, only, earlierJobs, isOverwritten }).catch(() => 'unchecked');
 }
 
 /** `stoppedBy` is the outcome of the prerequisites that a service has waited for in vain. */

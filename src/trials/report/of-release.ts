@@ -2,6 +2,7 @@
 import { english } from '../../formats/message';
 import { shortList } from '../../observation/swarm-problem';
 import type { Judgement } from '../../problems/judgement';
+import { oldBuild } from '../../rules/images/old-build';
 import type { JudgedPlan } from '../plan/plan';
 import { hasChanges, planSucceeds } from '../plan/verdict';
 import { changesOf } from './changes';
@@ -14,19 +15,23 @@ import { noBasis, withEntries } from './report';
 import { listDrawbacks } from './verdict';
 
 /** False for a caveat or a piece of advice that was as true before this release. */
-function isNews({ outcome, age, isUsual, problem }: Judgement, _: number, all: readonly Judgement[]): boolean {
-  const explainsRefusal = all.some((one) => one.problem.kind === 'refusal' && one.fileProblems?.includes(problem));
-  if (outcome !== 'passes' || explainsRefusal) return true;
+function isNews({ outcome, age, level, isUsual, problem }: Judgement, changesAnything: boolean): boolean {
+  if (outcome !== 'passes') return true;
+  // Whoever deploys the same files again may expect a rebuilt image.
+  if (problem.code === oldBuild.code && level === 'note') return !changesAnything;
   return problem.kind !== 'limit' && age !== 'old' && age !== 'unknown' && !isUsual;
 }
 
+const explainsRefusal = ({ problem }: Judgement, all: readonly Judgement[]): boolean =>
+  all.some((one) => one.problem.kind === 'refusal' && one.fileProblems?.includes(problem));
+
 export function reportOfRelease(all: readonly JudgedPlan[], options: ReportOptions): Report {
   const { basis = noBasis, isVerbose } = options;
+  const changesAnything = all.some(hasChanges);
+  const keepNews = ({ judgements }: JudgedPlan) =>
+    judgements.filter((one) => isVerbose || isNews(one, changesAnything) || explainsRefusal(one, judgements));
   // The notes say what Docker leaves behind after a refusal, but `deploy` sends nothing then.
-  const plans = all.map(({ refusalNotes: _, ...plan }) => ({
-    ...plan,
-    judgements: isVerbose ? plan.judgements : plan.judgements.filter(isNews),
-  }));
+  const plans = all.map(({ refusalNotes: _, ...plan }) => ({ ...plan, judgements: keepNews(plan) }));
 
   const [only, another] = plans;
   const whole =

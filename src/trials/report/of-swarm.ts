@@ -7,6 +7,8 @@ import { oneLine } from '../../formats/one-line';
 import type { SwarmProblem } from '../../observation/swarm-problem';
 import { shortList } from '../../observation/swarm-problem';
 import type { Judgement } from '../../problems/judgement';
+import { rolledBack } from '../../rules/updates/rolled-back';
+import { updatePaused } from '../../rules/updates/update-paused';
 import type { JudgedSwarm } from '../doctor/judged';
 import type { Table } from '../doctor/sections';
 import { headlineOf, tablesOf } from '../doctor/sections';
@@ -36,19 +38,39 @@ export function reportOfSwarm(judged: JudgedSwarm): Report {
   };
 }
 
-/** The short report of a release that is well: its evidence, and only the problems that may stop a stricter gate. */
+/** Leaves out the notes, and the caveats that were as true before the release. */
+function shortReportOf(judged: JudgedSwarm): Report {
+  const news = judged.unchecked.filter(({ isNews }) => isNews).map(line);
+  return { ...reportOfSwarm(judged), sections: withEntries([{ title: 'Not checked', entries: entriesOf(news) }]) };
+}
+
+/** The short report of a release that is well, with its evidence. */
 export function reportOfWellStack(judged: JudgedSwarm, release: number | undefined): Report {
-  const { title, basis, problems, ...report } = reportOfSwarm(judged);
-  const evidence = judged.wait?.evidence?.map(line) ?? [];
+  const { title, basis, ...report } = shortReportOf(judged);
+  const evidence = judged.wait?.evidence?.map(line).join('; ');
   const own = release === undefined ? '' : ` It runs release ${release}.`;
 
   return {
     ...report,
     title: title + own,
-    basis: { ...basis, swarm: [...evidence.map((text) => `Seen: ${text}.`), ...basis.swarm] },
-    problems,
-    sections: [],
+    basis: { ...basis, swarm: [...(evidence ? [`Seen: ${evidence}.`] : []), ...basis.swarm] },
   };
+}
+
+/** The evidence for an update that has ended starts with the reason, and ends with the engine's own message. */
+function putCauseFirst<One extends Judgement>(finding: One): One {
+  const { code, message, evidence: [cause, ...rest] = [] } = finding;
+  const isEffect = (code === updatePaused.code || code === rolledBack.code) && rest.length > 0;
+  return isEffect && cause ? { ...finding, message: cause, evidence: rest.toSpliced(-1, 0, message) } : finding;
+}
+
+/** The short report of a release that has failed. The caller names the way back for all of it, so no service gets its own. */
+export function reportOfFailedStack(judged: JudgedSwarm): Report {
+  const findings = judged.findings.map((one) => {
+    const rollsBack = one.problem.repair?.steps.some(({ kind }) => kind === 'rollback');
+    return putCauseFirst(rollsBack ? { ...one, problem: { ...one.problem, command: undefined } } : one);
+  });
+  return { ...shortReportOf({ ...judged, findings }), startsWithProblems: true };
 }
 
 /** Returns one entry for each kind of note. A note about a task quotes its log, so it stands alone. */
