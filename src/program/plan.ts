@@ -67,7 +67,7 @@ async function runPlan(args: readonly string[], usesProject: boolean): Promise<n
     const options = { ...swarm?.settings, ...values, context: values.context };
     const result = await tryOpened(
       opened,
-      { ...values, gate, judgesEdits: usesProject },
+      { ...values, url: options.url, gate, judgesEdits: usesProject },
       {
         prune: options.prune,
         resolveImage: options['resolve-image'] ?? 'always',
