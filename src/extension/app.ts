@@ -1,6 +1,7 @@
 import type * as vscode from 'vscode';
 import type { ProfileName } from '../api';
 import type { EngineClient } from '../client/engine-client';
+import type { NodeEngines } from '../client/engines/node-engines';
 import type { LiveConnections } from '../views/connections/live-connections';
 import type { ClusterModel } from '../views/model/cluster-model';
 import type { OpenCluster, Session } from '../views/session';
@@ -18,6 +19,8 @@ export interface App {
   readonly session: Session;
   /** The active cluster's client. Its requests wait until the cluster is open. */
   readonly client: EngineClient;
+  /** The engines of the active swarm's nodes. It never asks the user anything; `askingEngines` does. */
+  readonly engines: NodeEngines;
   readonly model: ClusterModel;
   readonly connections: LiveConnections;
   /**
@@ -53,6 +56,8 @@ export interface App {
   readonly real: string | undefined;
   /** The real swarm's context name or full address. */
   readonly realLabel: string | undefined;
+  /** The address of the real swarm's manager. */
+  readonly realHost: string | undefined;
   /** The name of the real swarm that the simulation was copied from, if any. */
   readonly copyOf: string | undefined;
   /** The name of the file that the active cluster was opened from, if any. */
@@ -69,7 +74,7 @@ export interface App {
    * Runs `act` on a separate connection to the real cluster. That connection stays open if the editor switches swarms,
    * so that running work can clean up.
    */
-  withOwnConnection<T>(act: (client: EngineClient) => Promise<T>): Promise<T>;
+  withOwnConnection<T>(act: (client: EngineClient, engines: NodeEngines) => Promise<T>): Promise<T>;
   disconnect(): Promise<void>;
   reconnect(): Promise<void>;
 }

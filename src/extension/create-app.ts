@@ -8,6 +8,7 @@ import type { App } from './app';
 import { ActiveSwarm } from './cluster/active-swarm';
 import { copiedFrom } from './cluster/copy-mark';
 import { rememberConnection, resumeConnection } from './cluster/last-connection';
+import { mayJumpThrough } from './cluster/node-engines';
 import { hasMachine } from './cluster/reach';
 import { changeLastLesson, readLastLesson } from './cluster/saved-lesson';
 import { needNewCluster } from './cluster/settings';
@@ -60,6 +61,7 @@ export function createApp(context: vscode.ExtensionContext): App {
     log,
     willSwitch: () => switching.fire(),
     remember: (place) => rememberConnection(context.workspaceState, place),
+    mayJump: (host) => mayJumpThrough(context.globalState, host),
   });
   void resumeConnection(context.workspaceState, active);
   setIsReal(() => active.real !== undefined);
@@ -101,6 +103,9 @@ export function createApp(context: vscode.ExtensionContext): App {
     log,
     session,
     client,
+    get engines() {
+      return session.engines;
+    },
     model,
     travel,
     connections,
@@ -129,6 +134,9 @@ export function createApp(context: vscode.ExtensionContext): App {
     },
     get realLabel() {
       return active.realLabel;
+    },
+    get realHost() {
+      return active.realHost;
     },
     get copyOf() {
       const { real, file } = active;

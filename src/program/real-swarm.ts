@@ -1,14 +1,19 @@
 import { EngineClient } from '../client/engine-client';
+import type { NodeEngines } from '../client/engines/node-engines';
+import { RealEngines } from '../client/engines/real-engines';
 import { listDockerContexts } from '../client/node/docker-contexts';
 import type { EngineEndpoint } from '../client/node/endpoint';
 import { redactedHost } from '../client/node/endpoint';
 import { realTransport } from '../client/node/real-transport';
 import { ReadOnlyTransport } from '../client/read-only-transport';
+import type { Transport } from '../client/transport';
 import { UsageError } from './usage';
 
 export interface SwarmLocation {
   readonly context?: string;
   readonly host?: string;
+  /** True if ssh may jump through the manager to the other nodes. */
+  readonly 'via-manager'?: boolean;
   /**
    * True if the command will run the doctor's probe. The probe cleans up after Ctrl-C, so its connections must stay
    * open.
@@ -16,27 +21,38 @@ export interface SwarmLocation {
   readonly probe?: boolean;
 }
 
+/** `engines` has the same access as `client`, and connects to a node only when it is asked for it. */
+type SwarmAction<T> = (client: EngineClient, engines: NodeEngines) => Promise<T>;
+
 /**
  * Calls `act` with a read-only client for the named swarm, or else for docker's current context. Throws if there is no
  * such swarm.
  */
-export function withSwarm<T>(place: SwarmLocation, act: (client: EngineClient) => Promise<T>): Promise<T> {
-  return withWritableSwarm(place, ({ transport }) => act(new EngineClient(new ReadOnlyTransport(transport))));
+export function withSwarm<T>(place: SwarmLocation, act: SwarmAction<T>): Promise<T> {
+  return connect(place, (transport) => new ReadOnlyTransport(transport), act);
 }
 
-/** Like `withSwarm`, but the client can write. Only `deploy` and the doctor's probe write. */
-export async function withWritableSwarm<T>(
+/** Like `withSwarm`, but the client can write. Only `deploy`, `exec` and the doctor's probe write. */
+export function withWritableSwarm<T>(place: SwarmLocation, act: SwarmAction<T>): Promise<T> {
+  return connect(place, (transport) => transport, act);
+}
+
+async function connect<T>(
   place: SwarmLocation,
-  act: (client: EngineClient) => Promise<T>,
+  restrict: (transport: Transport) => Transport,
+  act: SwarmAction<T>,
 ): Promise<T> {
-  const { host, tls } = await endpointOf(place);
+  const manager = await endpointOf(place);
   if (place.probe) (await import('../client/node/ssh-agent')).keepSshThroughSignals();
   const version = process.env.DOCKER_API_VERSION;
-  const client = new EngineClient(await realTransport(host, tls, { version }));
+  const swarm = new EngineClient(restrict(await realTransport(manager.host, manager.tls, { version })));
+  const engines = new RealEngines({ swarm, manager, restrict, mayJump: () => place['via-manager'] === true });
+
   try {
-    return await act(client);
+    return await act(swarm, engines);
   } finally {
-    client.transport.close();
+    engines.close();
+    swarm.transport.close();
   }
 }
 

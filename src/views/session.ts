@@ -1,5 +1,7 @@
 import type { ProfileName, SystemInfo } from '../api';
 import { EngineClient } from '../client/engine-client';
+import type { NodeEngines } from '../client/engines/node-engines';
+import { simulatedEngines } from '../client/engines/simulated-engines';
 import type { RequestHandler } from '../client/in-process';
 import { wallTime } from '../client/node/wall-time';
 import type { SimulationClock } from '../client/simulation-clock';
@@ -191,6 +193,11 @@ export class Session {
     };
     const mark = (++this.#commandCount).toString(36);
     return new EngineClient(new SessionTransport(this, node, check, options.simulated, mark));
+  }
+
+  /** The engines of the nodes of the swarm that is shown now. */
+  get engines(): NodeEngines {
+    return this.#real?.engines ?? simulatedEngines(this.client(), (machine) => this.client(machine));
   }
 
   /** Returns a simulated node's Engine API handler, which answers for the displayed moment. */

@@ -1,4 +1,5 @@
 import type { ProfileName } from '../api';
+import type { NodeEngines } from '../client/engines/node-engines';
 import type { RequestHandler } from '../client/in-process';
 import type { SimulationClock } from '../client/simulation-clock';
 import type { Transport } from '../client/transport';
@@ -10,6 +11,8 @@ export interface OpenCluster {
   transportFor(node?: string): Transport;
   /** Returns a simulated node's Engine API handler, for listeners that serve it on a socket. */
   engine?(node: string): RequestHandler;
+  /** A real swarm's engines. */
+  readonly engines?: NodeEngines;
   /** A simulation's clock. A real cluster uses wall time. */
   readonly clock?: SimulationClock;
   /** True for a simulation, which has a history and `/lab`. */

@@ -30,13 +30,23 @@ export type ParsedHost =
       readonly secure: boolean;
       readonly base: string;
     }
-  | {
-      readonly kind: 'ssh';
-      readonly host: string;
-      readonly user?: string;
-      readonly port?: number;
-      readonly path?: string;
-    };
+  | SshHost;
+
+export interface SshHost {
+  readonly kind: 'ssh';
+  readonly host: string;
+  readonly user?: string;
+  readonly port?: number;
+  readonly path?: string;
+  /** The IP address of another machine. ssh then jumps through `host`, and uses the same login there. */
+  readonly jumpTo?: string;
+}
+
+/** Writes a login as `ssh -J` takes it: `[user@]host[:port]`. */
+export function sshDestination({ user, host, port }: Pick<SshHost, 'user' | 'host' | 'port'>): string {
+  const machine = host.includes(':') ? `[${host}]` : host;
+  return `${user === undefined ? '' : `${user}@`}${machine}${port === undefined ? '' : `:${port}`}`;
+}
 
 /** The docker command takes this port for `tcp://HOST`, also with TLS. */
 const tcpPort = 2375;

@@ -8,19 +8,31 @@ import { configuredHeaders } from './docker-contexts';
 import type { EngineEndpoint, EngineTls, ParsedHost } from './endpoint';
 import { parseHost, redactedHost } from './endpoint';
 import { proxyFor } from './registry/proxy';
-import { sshConnections } from './ssh-pool';
+import { privateSshConnections, sshConnections } from './ssh-pool';
 
 type DirectHost = Exclude<ParsedHost, { kind: 'ssh' }>;
+
+export interface EngineOptions {
+  /** The program to run in place of `ssh`. */
+  readonly ssh?: string;
+  /** The IP address of the engine's machine, if the endpoint is only the SSH jump host. */
+  readonly jumpTo?: string | undefined;
+  /** True to share no SSH login with other transports, so that closing this one ends its logins at once. */
+  readonly isPrivate?: boolean | undefined;
+}
 
 /**
  * Connects to a real engine over a unix socket, named pipe, TCP, TLS or SSH, ignoring DOCKER_HOST and related
  * variables. It uses the same proxy and the same extra headers as the docker command. Throws for an invalid address or
  * proxy.
  */
-export function realEngine(endpoint: EngineEndpoint, options: { readonly ssh?: string } = {}): Dialler {
+export function realEngine(endpoint: EngineEndpoint, options: EngineOptions = {}): Dialler {
   const to = parseHost(endpoint);
-  const address = redactedHost(endpoint.host);
-  const connections = to.kind === 'ssh' ? sshConnections(to, options.ssh) : socketConnections(endpoint, to);
+  const { ssh, jumpTo, isPrivate } = options;
+  const address = jumpTo ?? redactedHost(endpoint.host);
+  const openSsh = isPrivate ? privateSshConnections : sshConnections;
+  const connections =
+    to.kind === 'ssh' ? openSsh({ ...to, ...(jumpTo && { jumpTo }) }, ssh) : socketConnections(endpoint, to);
 
   let configured: Promise<Record<string, string>> | undefined;
   return {

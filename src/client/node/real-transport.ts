@@ -4,8 +4,9 @@ import type { Transport } from '../transport';
 import { negotiatedVersion, VersionedTransport } from '../versioned-transport';
 import type { EngineTls } from './endpoint';
 import { redactedHost } from './endpoint';
+import type { EngineOptions } from './real-engine';
 
-export interface RealOptions {
+export interface RealOptions extends EngineOptions {
   readonly label?: string;
   /** A fixed API version in the form of DOCKER_API_VERSION, instead of the newest that both sides support. */
   readonly version?: string | undefined;
@@ -19,7 +20,7 @@ export async function realTransport(host: string, tls?: EngineTls, options: Real
   const { label = host } = options;
   const version = parseApiVersion(options.version ?? '');
   const { realEngine } = await import('./real-engine');
-  const dialled = new DialTransport(redactedHost(label), realEngine({ host, ...(tls && { tls }) }));
+  const dialled = new DialTransport(redactedHost(label), realEngine({ host, ...(tls && { tls }) }, options));
   return new CheckedTransport(
     new VersionedTransport(dialled, version ? async () => version : negotiatedVersion(dialled)),
   );

@@ -5,10 +5,9 @@ import http from 'node:http';
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { attempt } from '../../api/errors';
-import type { ParsedHost } from './endpoint';
+import type { SshHost } from './endpoint';
+import { sshDestination } from './endpoint';
 import { isolatedOptions } from './programs';
-
-export type SshHost = Extract<ParsedHost, { kind: 'ssh' }>;
 
 /** The number of characters of ssh's stderr that are kept for the error message. */
 const maxStderrLength = 2_000;
@@ -37,6 +36,22 @@ function startSsh(program: string, args: readonly string[]): ChildProcessWithout
   return spawn('/bin/sh', ['-c', `trap '' INT HUP; exec "$0" "$@"`, program, ...args], options);
 }
 
+/** ssh builds a shell command from the jump host's name, so that may have only these characters. */
+const plainLogin = /^[\w[][\w.@:[\]-]*$/;
+
+/**
+ * Returns the options that lead through `host` to another machine. The destination remains the jump host's name, so
+ * that its user, port and keys in the user's configuration apply. Its shared connection and forwardings don't.
+ */
+function jumpOptions(host: SshHost): string[] {
+  if (host.jumpTo === undefined) return [];
+
+  const jumpHost = sshDestination(host);
+  if (!plainLogin.test(jumpHost)) throw new Error(`ssh can't jump through ${jumpHost}`);
+  const settings = [`HostName=${host.jumpTo}`, 'ControlPath=none', 'ForwardAgent=no', 'ClearAllForwardings=yes'];
+  return ['-J', jumpHost, ...settings.flatMap((setting) => ['-o', setting])];
+}
+
 /**
  * An HTTP agent that connects through the user's `ssh` program, as the docker command does, so that the user's keys,
  * agent, configuration and known hosts apply. The remote side runs `docker system dial-stdio`.
@@ -51,6 +66,7 @@ export class SshAgent extends http.Agent {
     this.#args = [
       // ssh runs in batch mode, because there may be no terminal for prompts. The log level hides the server's banner.
       ...['-o', 'BatchMode=yes', '-o', 'ConnectTimeout=30', '-o', 'LogLevel=ERROR', '-T'],
+      ...jumpOptions(host),
       ...(host.user === undefined ? [] : ['-l', host.user]),
       ...(host.port === undefined ? [] : ['-p', String(host.port)]),
       ...['--', host.host, 'docker'],

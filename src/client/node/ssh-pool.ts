@@ -1,6 +1,6 @@
 import type { Dialler, DialRequest, DialResponse } from '../dial-transport';
 import { dial } from './dial';
-import type { SshHost } from './ssh-agent';
+import type { SshHost } from './endpoint';
 import { SshAgent } from './ssh-agent';
 
 /**
@@ -49,6 +49,7 @@ class SshPool {
   /** The number of requests that have left the queue. */
   #started = 0;
   #isLoggingIn = false;
+  #isDestroyed = false;
   #lastLogin = 0;
   #nextLook: NodeJS.Timeout | undefined;
   #shares = 0;
@@ -74,7 +75,7 @@ class SshPool {
     closed.signal.addEventListener('abort', () => {
       if (--this.#shares > 0) return;
       for (const socket of Object.values(this.#agent.sockets).flat()) socket?.unref();
-      this.#idle = setTimeout(() => this.destroy(), idleTimeout).unref();
+      this.#idle = setTimeout(() => this.#agent.destroy(), idleTimeout).unref();
     });
     return {
       dial: (request) => {
@@ -87,12 +88,15 @@ class SshPool {
   }
 
   destroy(): void {
+    this.#isDestroyed = true;
+    this.#failQueue(new Error('the SSH connection was closed'));
     this.#agent.destroy();
   }
 
   #enqueue(signal: AbortSignal | undefined, send: () => Promise<DialResponse>): Promise<DialResponse> {
     return new Promise((resolve, fail) => {
       signal?.throwIfAborted();
+      if (this.#isDestroyed) throw new Error('the SSH connection was closed');
       const waiting = { since: performance.now(), start: () => void send().then(resolve, fail), fail };
       signal?.addEventListener('abort', () => {
         this.#queue.delete(waiting);
@@ -211,4 +215,10 @@ export function sshConnections(to: SshHost, program?: string): Connections {
     });
   if (!pools.has(key)) pools.set(key, new SshPool(to, program));
   return pools.get(key)!.share();
+}
+
+/** Returns SSH connections that nobody else shares, and that end as soon as they are closed. */
+export function privateSshConnections(to: SshHost, program?: string): Connections {
+  const pool = new SshPool(to, program);
+  return { dial: pool.share().dial, close: () => pool.destroy() };
 }

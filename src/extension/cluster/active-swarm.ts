@@ -2,6 +2,7 @@ import type * as vscode from 'vscode';
 import type { ProfileName } from '../../api';
 import type { SimulationEnded } from '../../client/background/simulation-ended';
 import { EngineClient } from '../../client/engine-client';
+import type { NodeEngines } from '../../client/engines/node-engines';
 import type { ClusterModel } from '../../views/model/cluster-model';
 import { t } from '../../views/model/l10n';
 import type { OpenCluster, Session } from '../../views/session';
@@ -21,6 +22,8 @@ interface ActiveSwarmOptions {
   willSwitch(): void;
   /** Saves the active real swarm, so that a reloaded window reconnects to it. Undefined clears the saved value. */
   remember(place: RealTarget | undefined): unknown;
+  /** Returns true if the user has agreed to logins through the manager at this address. */
+  mayJump?(host: string): boolean;
 }
 
 /** Selects the cluster that all views show: the simulation, a file's cluster, or a real one. */
@@ -45,6 +48,10 @@ export class ActiveSwarm {
 
   get realLabel(): string | undefined {
     return this.#real && this.#place?.label;
+  }
+
+  get realHost(): string | undefined {
+    return this.#real && this.#place?.endpoint.host;
   }
 
   /** The name of the file that the active cluster was opened from, if any. */
@@ -157,7 +164,7 @@ export class ActiveSwarm {
   async connect(place: RealTarget, readOnly = false): Promise<void> {
     await this.#resuming;
     const access = { readOnly };
-    const cluster = await openReal(place, access);
+    const cluster = await openReal(place, access, this.#options.mayJump);
     try {
       await cluster.transportFor().request({ method: 'GET', path: '/version' });
     } catch (error) {
@@ -177,7 +184,7 @@ export class ActiveSwarm {
   resume(finding: Promise<RealTarget>): Promise<void> {
     const resumed = finding.then(async (place) => {
       const access = { readOnly: true };
-      const cluster = await openReal(place, access);
+      const cluster = await openReal(place, access, this.#options.mayJump);
       const name = await this.#names.of(place, cluster.transportFor());
       this.#options.willSwitch();
       [this.#access, this.#place, this.#real] = [access, place, name];
@@ -191,11 +198,11 @@ export class ActiveSwarm {
   }
 
   /** Runs `act` on a second connection to the real cluster, with the current access mode. */
-  async withOwnConnection<T>(act: (client: EngineClient) => Promise<T>): Promise<T> {
+  async withOwnConnection<T>(act: (client: EngineClient, engines: NodeEngines) => Promise<T>): Promise<T> {
     if (this.#real === undefined || !this.#place) throw new Error(t('Connect to a real swarm first.'));
-    const cluster = await openReal(this.#place, { ...this.#access });
+    const cluster = await openReal(this.#place, { ...this.#access }, this.#options.mayJump);
     try {
-      return await act(new EngineClient(cluster.transportFor()));
+      return await act(new EngineClient(cluster.transportFor()), cluster.engines);
     } finally {
       await cluster.close();
     }

@@ -1,3 +1,6 @@
+import { EngineClient } from '../../client/engine-client';
+import type { NodeEngines } from '../../client/engines/node-engines';
+import { RealEngines } from '../../client/engines/real-engines';
 import type { EngineEndpoint } from '../../client/node/endpoint';
 import { realTransport } from '../../client/node/real-transport';
 import { ReadOnlyTransport } from '../../client/read-only-transport';
@@ -51,12 +54,21 @@ export const networkWithAccess =
 export async function openReal(
   { label, endpoint }: RealTarget,
   access: Access = { readOnly: true },
-): Promise<OpenCluster> {
-  const transport = withoutLab(withAccess(await realTransport(endpoint.host, endpoint.tls, { label }), access));
+  mayJump: (host: string) => boolean = () => false,
+): Promise<OpenCluster & { readonly engines: NodeEngines }> {
+  const restrict = (inner: Transport) => withoutLab(withAccess(inner, access));
+  const transport = restrict(await realTransport(endpoint.host, endpoint.tls, { label }));
+  const swarm = new EngineClient(transport);
+  const engines = new RealEngines({ swarm, manager: endpoint, restrict, mayJump: () => mayJump(endpoint.host) });
+
   return {
     nodeNames: () => [label],
     transportFor: () => transport,
-    close: async () => transport.close(),
+    engines,
+    async close() {
+      engines.close();
+      transport.close();
+    },
   };
 }
 

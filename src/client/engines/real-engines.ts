@@ -1,0 +1,132 @@
+import type { Node } from '../../api';
+import { messageOf } from '../../api/errors';
+import { EngineClient } from '../engine-client';
+import type { EngineEndpoint } from '../node/endpoint';
+import { realTransport } from '../node/real-transport';
+import type { Transport } from '../transport';
+import { ConnectionPool, PooledTransport } from './connection-pool';
+import type { NodeEngine, NodeEngines } from './node-engines';
+import { nodeLabel } from './node-engines';
+import type { Route } from './routes';
+
+/** The seconds in which a node must say who it is. */
+const connectLimit = 10;
+/** The milliseconds for which a node that didn't answer in time isn't asked again. */
+const silencePause = 30_000;
+
+export interface RealEnginesOptions {
+  /** The client of the connected manager, and that manager's address. */
+  readonly swarm: EngineClient;
+  readonly manager: EngineEndpoint;
+  /** Gives a node's transport the access that the swarm's has, such as read only. */
+  restrict(transport: Transport): Transport;
+  /** Returns true if the user has agreed to logins through the manager. */
+  mayJump(): boolean;
+}
+
+class OtherEngine extends Error {}
+
+class Silence extends Error {
+  readonly until = performance.now() + silencePause;
+}
+
+/** The engines of a real swarm: the connected one, those that have a Docker context, and those behind the manager. */
+export class RealEngines implements NodeEngines {
+  readonly #pool = new ConnectionPool();
+  readonly #transports = new Map<string, PooledTransport>();
+  #ownID: Promise<string | undefined> | undefined;
+
+  constructor(private readonly options: RealEnginesOptions) {}
+
+  async engineOf(node: Node): Promise<NodeEngine> {
+    const { swarm, manager, restrict, mayJump } = this.options;
+    if (node.ID === (await this.#readOwnID())) return { client: swarm };
+
+    const routes = await import('./routes');
+    const jump = routes.findJumpRoute(node, manager);
+    const allowed = [await routes.findContextRoute(node), mayJump() ? jump : undefined];
+
+    let unreached = routes.describeMissingRoute(node, manager);
+    for (const route of allowed.filter((route) => route !== undefined)) {
+      const transport = this.#transportTo(node, route);
+      try {
+        await transport.check();
+        return { client: new EngineClient(restrict(transport)) };
+      } catch (error) {
+        if (!(error instanceof OtherEngine)) return { reason: routes.describeFailure(node, route, lastLineOf(error)) };
+
+        // Two swarms may have nodes of the same name, so the jump is still worth a try.
+        const reason = routes.describeOtherEngine(node, route, manager);
+        unreached = { reason, mayJump: jump !== undefined && !mayJump() };
+      }
+    }
+    return unreached;
+  }
+
+  /** Closes the connection to each node, but not the swarm's own. */
+  close(): void {
+    this.#pool.close();
+  }
+
+  #readOwnID(): Promise<string | undefined> {
+    this.#ownID ??= this.options.swarm.system.info().then(
+      ({ Swarm }) => Swarm.NodeID,
+      () => (this.#ownID = undefined),
+    );
+    return this.#ownID;
+  }
+
+  #transportTo(node: Node, route: Route): PooledTransport {
+    const key = JSON.stringify([node.ID, route]);
+    const known = this.#transports.get(key);
+    if (known) return known;
+
+    let silence: Silence | undefined;
+    const transport = new PooledTransport(nodeLabel(node), this.#pool, async (closed) => {
+      if (route.jumpTo !== undefined && !this.options.mayJump()) throw new Error('the jump is no longer allowed');
+      if (silence && performance.now() < silence.until) throw silence;
+
+      return connectToNode(node, route, closed).catch((error: unknown) => {
+        if (error instanceof Silence) silence = error;
+        throw error;
+      });
+    });
+    this.#transports.set(key, transport);
+    return transport;
+  }
+}
+
+/** Connects to an engine, and returns the transport only if that engine is the node. */
+async function connectToNode(node: Node, { endpoint, jumpTo }: Route, closed: AbortSignal): Promise<Transport> {
+  const transport = await realTransport(endpoint.host, endpoint.tls, { jumpTo, isPrivate: true });
+  const close = () => transport.close();
+  let isLate = false;
+  const timer = setTimeout(() => {
+    isLate = true;
+    close();
+  }, connectLimit * 1_000);
+  closed.addEventListener('abort', close);
+
+  try {
+    closed.throwIfAborted();
+    const { Swarm } = await new EngineClient(transport).system.info();
+    if (Swarm.NodeID !== node.ID) throw new OtherEngine(`the engine is no longer the node ${nodeLabel(node)}`);
+    return transport;
+  } catch (error) {
+    close();
+    throw isLate ? new Silence(`no answer within ${connectLimit} s`) : error;
+  } finally {
+    clearTimeout(timer);
+    closed.removeEventListener('abort', close);
+  }
+}
+
+const controlCharacters = /\p{C}/gu;
+const connectPrefix = /^error during connect to \S+ /;
+const maxErrorLength = 200;
+
+/** Makes an error fit into a sentence. The node or its sshd may have written it. */
+function lastLineOf(error: unknown): string {
+  const line = messageOf(error).replace(connectPrefix, '').trim().split('\n').at(-1) ?? '';
+  return line.replace(controlCharacters, '').replace(/\.$/, '').slice(0, maxErrorLength);
+}
