@@ -20,6 +20,7 @@ export * from './node';
 export * from './profile';
 export * from './service';
 export * from './socket-proxy';
+export * from './stats';
 export * from './system';
 export * from './task';
 export * from './timeline';

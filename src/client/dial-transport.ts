@@ -20,7 +20,7 @@ export interface DialResponse {
   /** Header names are in lower case. */
   readonly headers: Readonly<Record<string, string>>;
   readonly chunks: AsyncIterable<Uint8Array>;
-  readonly raw?: { write(chunk: Uint8Array): void; end(): void };
+  readonly raw?: { write(chunk: Uint8Array): void; drained?(): Promise<void>; end(): void };
   close(): void;
 }
 
@@ -83,6 +83,7 @@ export class DialTransport implements Transport {
       return {
         output: answer.chunks,
         write: (chunk) => raw.write(typeof chunk === 'string' ? encoder.encode(chunk) : chunk),
+        drained: async () => raw.drained?.(),
         end: () => raw.end(),
         close: () => answer.close(),
       };

@@ -3,6 +3,7 @@ import type {
   ConfigSpec,
   ContainerConfig,
   ContainerInspect,
+  ContainerStats,
   ContainerSummary,
   EventMessage,
   ImageSummary,
@@ -197,6 +198,9 @@ export class EngineClient {
     list: (options: { all?: boolean; filters?: Filters } = {}) =>
       this.#get<ContainerSummary[]>(`/containers/json${queryString(options)}`),
     inspect: (id: string) => this.#get<ContainerInspect>(`/containers/${part(id)}/json`),
+    /** A real engine takes up to two seconds for a sample. With `isOneShot` it doesn't, but leaves `precpu_stats` empty. */
+    stats: (id: string, { isOneShot = false, signal }: { isOneShot?: boolean; signal?: AbortSignal } = {}) =>
+      this.#get<ContainerStats>(`/containers/${part(id)}/stats?stream=false&one-shot=${isOneShot}`, signal),
     stop: (id: string, t?: number) => this.#post<void>(`/containers/${part(id)}/stop${queryString({ t })}`),
     kill: (id: string, signal?: string) => this.#post<void>(`/containers/${part(id)}/kill${queryString({ signal })}`),
     remove: (id: string, options: { force?: boolean; v?: boolean } = {}) =>

@@ -31,6 +31,8 @@ export interface RawConnection {
   /** The bytes that the engine sends. */
   readonly output: AsyncIterable<Uint8Array>;
   write(chunk: string | Uint8Array): void;
+  /** Resolves when the connection can take more, or is closed. A connection without this method always can. */
+  drained?(): Promise<void>;
   /** Closes the input; output may still arrive. */
   end(): void;
   close(): void;

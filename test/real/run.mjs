@@ -49,7 +49,7 @@ for (const file of files) {
   const { passed, failed } = await runWalk({
     name: `real-${file.replace(/\.real\.mjs$/, '')}`,
     default: (workbench, step) => test.default(swarm, step, workbench),
-    options: test.options,
+    options: typeof test.options === 'function' ? test.options(swarm) : test.options,
     Place: test.options ? Workbench : { open() {} },
   });
   total.passed += passed;

@@ -1,5 +1,6 @@
 // Opens the connection to a node when a request needs it, and closes it when it is idle or another node needs its place.
 import type { RawConnection, StreamedAnswer, Transport, TransportRequest, TransportResponse } from '../transport';
+import { isRefusal } from '../transport';
 
 /** The most nodes that are connected at a time. With ten pending logins, a manager's sshd begins to refuse more. */
 export const maxConnections = 8;
@@ -57,12 +58,18 @@ export class ConnectionPool {
 interface Lease {
   readonly transport: Transport;
   release(): void;
+  /** Releases the lease after a failed request, and throws the error again. */
+  fail(error: unknown): never;
 }
 
 /** A node's transport. It stays valid while its connection comes and goes. */
 export class PooledTransport implements Transport {
   #opening: Promise<Transport> | undefined;
   #open: Transport | undefined;
+  /** The raw connections. Closing their transport doesn't end them. */
+  readonly #lines = new Set<RawConnection>();
+  /** True after a request got no answer. The next connection then checks the engine again. */
+  #isBroken = false;
   #leases = 0;
   #terminals = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -84,28 +91,27 @@ export class PooledTransport implements Transport {
   }
 
   async request(request: TransportRequest): Promise<TransportResponse> {
-    const { transport, release } = await this.#lease(request);
-    return transport.request(request).finally(release);
+    const { transport, release, fail } = await this.#lease(request);
+    return transport.request(request).catch(fail).finally(release);
   }
 
   async open(request: TransportRequest): Promise<StreamedAnswer> {
-    const { transport, release } = await this.#lease(request);
-    const answer = await transport.open(request).catch(releaseAndThrow(release));
+    const { transport, release, fail } = await this.#lease(request);
+    const answer = await transport.open(request).catch(fail);
     return { ...answer, chunks: releaseAfter(answer.chunks, release) };
   }
 
   async hijack(request: TransportRequest): Promise<RawConnection> {
-    const { transport, release } = await this.#lease(request);
-    const line = await transport.hijack(request).catch(releaseAndThrow(release));
-    return {
-      output: releaseAfter(line.output, release),
-      write: (chunk) => line.write(chunk),
-      end: () => line.end(),
-      close() {
-        line.close();
-        release();
-      },
+    const { transport, release, fail } = await this.#lease(request);
+    const line = await transport.hijack(request).catch(fail);
+
+    const close = () => {
+      this.#lines.delete(line);
+      line.close();
+      release();
     };
+    this.#lines.add(line);
+    return { ...line, output: releaseAfter(line.output, close), close };
   }
 
   /** Closes the connection. A pending login ends by itself, when the pool closes or its time is up. */
@@ -113,6 +119,7 @@ export class PooledTransport implements Transport {
     if (!this.#open) return;
 
     clearTimeout(this.#timer);
+    for (const line of this.#lines) line.close();
     this.#open.close();
     this.#leave();
   }
@@ -120,6 +127,7 @@ export class PooledTransport implements Transport {
   #leave(): void {
     this.#open = undefined;
     this.#opening = undefined;
+    this.#isBroken = false;
     this.isIdle = false;
     this.pool.leave(this);
   }
@@ -155,15 +163,24 @@ export class PooledTransport implements Transport {
       isReleased = true;
       signal?.removeEventListener('abort', release);
       this.#terminals -= terminals;
-      if (--this.#leases === 0 && this.#open) this.#rest();
+      if (--this.#leases > 0 || !this.#open) return;
+
+      if (this.#isBroken) this.close();
+      else this.#rest();
+    };
+    const fail = (error: unknown): never => {
+      if (this.#open && !isRefusal(error) && !signal?.aborted) this.#isBroken = true;
+      release();
+      throw error;
     };
 
     this.#opening ??= this.#connect();
-    const transport = await this.#opening.catch(releaseAndThrow(release));
-    if (signal?.aborted) releaseAndThrow(release)(signal.reason);
+    const transport = await this.#opening.catch(fail);
+    if (signal?.aborted) fail(signal.reason);
+
     signal?.addEventListener('abort', release);
     if (terminals > 0) this.pool.advance();
-    return { transport, release };
+    return { transport, release, fail };
   }
 
   #rest(): void {
@@ -177,13 +194,6 @@ export class PooledTransport implements Transport {
 
 const startsTerminal = ({ path, body }: TransportRequest): boolean =>
   path.endsWith('/start') && (body as { readonly Tty?: unknown } | undefined)?.Tty === true;
-
-const releaseAndThrow =
-  (release: () => void) =>
-  (error: unknown): never => {
-    release();
-    throw error;
-  };
 
 async function* releaseAfter(chunks: AsyncIterable<Uint8Array>, release: () => void): AsyncGenerator<Uint8Array> {
   try {

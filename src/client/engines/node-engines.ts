@@ -19,9 +19,14 @@ export interface UnreachedNode {
 
 export type NodeEngine = ReachedNode | UnreachedNode;
 
+export interface ReachOptions {
+  /** True for a reading that repeats by itself. It doesn't retry a login that has lately failed. */
+  readonly isBackground?: boolean;
+}
+
 export interface NodeEngines {
   /** Returns a client for a node's own engine, or the reason why there is none. Never rejects. */
-  engineOf(node: Node): Promise<NodeEngine>;
+  engineOf(node: Node, options?: ReachOptions): Promise<NodeEngine>;
 }
 
 const plainName = /^[a-z0-9][\w.+-]+$/i;

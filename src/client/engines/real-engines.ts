@@ -5,14 +5,17 @@ import type { EngineEndpoint } from '../node/endpoint';
 import { realTransport } from '../node/real-transport';
 import type { Transport } from '../transport';
 import { ConnectionPool, PooledTransport } from './connection-pool';
-import type { NodeEngine, NodeEngines } from './node-engines';
+import type { NodeEngine, NodeEngines, ReachOptions } from './node-engines';
 import { nodeLabel } from './node-engines';
 import type { Route } from './routes';
 
 /** The seconds in which a node must say who it is. */
 const connectLimit = 10;
-/** The milliseconds for which a node that didn't answer in time isn't asked again. */
-const silencePause = 30_000;
+/**
+ * The milliseconds for which a failure stands, so that the node isn't asked again: after a timeout, and after any
+ * failure for readings in the background. By default, fail2ban bans an address after five failed logins in ten minutes.
+ */
+const pauses = { silence: 30_000, background: 300_000 };
 
 export interface RealEnginesOptions {
   /** The client of the connected manager, and that manager's address. */
@@ -26,19 +29,24 @@ export interface RealEnginesOptions {
 
 class OtherEngine extends Error {}
 
-class Silence extends Error {
-  readonly until = performance.now() + silencePause;
+class Silence extends Error {}
+
+/** One way to a node. */
+interface Link {
+  readonly transport: PooledTransport;
+  /** How the last attempt to connect has failed, and when. */
+  failure?: { readonly error: unknown; readonly time: number } | undefined;
 }
 
 /** The engines of a real swarm: the connected one, those that have a Docker context, and those behind the manager. */
 export class RealEngines implements NodeEngines {
   readonly #pool = new ConnectionPool();
-  readonly #transports = new Map<string, PooledTransport>();
+  readonly #links = new Map<string, Link>();
   #ownID: Promise<string | undefined> | undefined;
 
   constructor(private readonly options: RealEnginesOptions) {}
 
-  async engineOf(node: Node): Promise<NodeEngine> {
+  async engineOf(node: Node, { isBackground = false }: ReachOptions = {}): Promise<NodeEngine> {
     const { swarm, manager, restrict, mayJump } = this.options;
     if (node.ID === (await this.#readOwnID())) return { client: swarm };
 
@@ -48,8 +56,11 @@ export class RealEngines implements NodeEngines {
 
     let unreached = routes.describeMissingRoute(node, manager);
     for (const route of allowed.filter((route) => route !== undefined)) {
-      const transport = this.#transportTo(node, route);
+      const { transport, failure } = this.#linkTo(node, route);
       try {
+        const pause = isBackground ? pauses.background : failure?.error instanceof Silence ? pauses.silence : 0;
+        if (failure && performance.now() < failure.time + pause) throw failure.error;
+
         await transport.check();
         return { client: new EngineClient(restrict(transport)) };
       } catch (error) {
@@ -76,23 +87,23 @@ export class RealEngines implements NodeEngines {
     return this.#ownID;
   }
 
-  #transportTo(node: Node, route: Route): PooledTransport {
+  #linkTo(node: Node, route: Route): Link {
     const key = JSON.stringify([node.ID, route]);
-    const known = this.#transports.get(key);
+    const known = this.#links.get(key);
     if (known) return known;
 
-    let silence: Silence | undefined;
-    const transport = new PooledTransport(nodeLabel(node), this.#pool, async (closed) => {
+    const connect = async (closed: AbortSignal) => {
       if (route.jumpTo !== undefined && !this.options.mayJump()) throw new Error('the jump is no longer allowed');
-      if (silence && performance.now() < silence.until) throw silence;
 
+      link.failure = undefined;
       return connectToNode(node, route, closed).catch((error: unknown) => {
-        if (error instanceof Silence) silence = error;
+        link.failure = { error, time: performance.now() };
         throw error;
       });
-    });
-    this.#transports.set(key, transport);
-    return transport;
+    };
+    const link: Link = { transport: new PooledTransport(nodeLabel(node), this.#pool, connect) };
+    this.#links.set(key, link);
+    return link;
   }
 }
 

@@ -2,7 +2,7 @@
 import ipaddr from 'ipaddr.js';
 import type { Node } from '../../api';
 import type { Message } from '../../formats/message';
-import { say } from '../../formats/message';
+import { orInEditor, say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
 import { listDockerContexts } from '../node/docker-contexts';
 import type { EngineEndpoint, SshHost } from '../node/endpoint';
@@ -76,7 +76,7 @@ export function describeMissingRoute(node: Node, manager: EngineEndpoint): Unrea
       'No Docker context can have the host name of the node {0}, so connect to a manager over SSH, and allow connections through it.',
       name,
     );
-    return { reason: { ...reason, inEditor }, mayJump };
+    return { reason: orInEditor(reason, inEditor), mayJump };
   }
 
   const command = contextCommand('create', node, manager);
@@ -85,11 +85,11 @@ export function describeMissingRoute(node: Node, manager: EngineEndpoint): Unrea
 
   const reason = say('To reach the node {0}, add --via-manager, or run "{1}".', name, command);
   const inEditor = say(
-    'To reach the node {0}, choose "Reach the other nodes through this manager" in the status bar’s menu, or run "{1}".',
+    'To reach the node {0}, click the swarm’s name in the status bar and allow connections through the manager, or run "{1}".',
     name,
     command,
   );
-  return { reason: { ...reason, inEditor }, mayJump };
+  return { reason: orInEditor(reason, inEditor), mayJump };
 }
 
 export function describeOtherEngine(node: Node, route: Route, manager: EngineEndpoint): Message {

@@ -69,8 +69,21 @@ function fromUpgrade(socket: Duplex, head: Buffer): DialResponse {
       write: (chunk) => {
         if (socket.writable) socket.write(chunk);
       },
+      drained: () => drained(socket),
       end: () => socket.end(),
     },
     close: () => socket.destroy(),
   };
+}
+
+function drained(socket: Duplex): Promise<void> {
+  if (!socket.writableNeedDrain) return Promise.resolve();
+
+  return new Promise((resolve) => {
+    const done = () => {
+      socket.off('drain', done).off('close', done);
+      resolve();
+    };
+    socket.on('drain', done).on('close', done);
+  });
 }

@@ -8,10 +8,13 @@ const streams: readonly Stream[] = ['stdin', 'stdout', 'stderr', 'system'];
 
 const headerLength = 8;
 
-/** Parses a multiplexed stream into frames (API-61). A frame may be split across chunks at any point. */
+/**
+ * Parses a multiplexed stream into frames (API-61). A frame may be split across chunks at any point. The result says
+ * whether the stream has ended inside a frame.
+ */
 export async function* framesOf(
   chunks: AsyncIterable<Uint8Array>,
-): AsyncGenerator<{ readonly stream: Stream; readonly payload: Uint8Array }> {
+): AsyncGenerator<{ readonly stream: Stream; readonly payload: Uint8Array }, { readonly isCutOff: boolean }> {
   let rest: Uint8Array = new Uint8Array(0);
   for await (const chunk of chunks) {
     rest = joinBytes([rest, chunk]);
@@ -25,6 +28,7 @@ export async function* framesOf(
       rest = rest.slice(headerLength + length);
     }
   }
+  return { isCutOff: rest.length > 0 };
 }
 
 /** Copies a multiplexed stream to stdout and stderr. */

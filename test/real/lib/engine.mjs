@@ -5,7 +5,7 @@ import path from 'node:path';
 import { root } from '../../../scripts/lib.mjs';
 import { debianKeyring, debianMirror, unpackPackages } from '../../../scripts/test/debian.mjs';
 
-const suite = process.env.DEBIAN_SUITE ?? 'sid';
+export const suite = process.env.DEBIAN_SUITE ?? 'sid';
 const packages =
   `docker.io docker-cli containerd runc tini-static busybox-static iptables iproute2 procps mount util-linux
   bash dash coreutils grep sed base-files base-passwd ca-certificates libnss-systemd-`.split(/\s+/);
@@ -54,6 +54,9 @@ export function outsideCommand(program, top = engineRoot) {
   const loader = fs.readdirSync(libraries[0]).find((name) => name.startsWith('ld-linux'));
   return [path.join(libraries[0], loader), '--library-path', libraries.join(':'), path.join(top, program)];
 }
+
+/** Quotes a command line for a shell script. */
+export const shellWords = (words) => words.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' ');
 
 /** Adds BusyBox with its commands, and a folder for temporary files, to the root folder of an image. */
 export function addBusybox(top) {

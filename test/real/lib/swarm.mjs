@@ -6,7 +6,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { root } from '../../../scripts/lib.mjs';
 import { until } from '../../ui/until.mjs';
-import { addBusybox, outsideCommand } from './engine.mjs';
+import { addBusybox, outsideCommand, shellWords } from './engine.mjs';
 import { Machine, run, tryRun } from './machine.mjs';
 import { RealNode } from './node.mjs';
 
@@ -50,8 +50,8 @@ export class RealSwarm {
     this.host = this.nodes[0].host;
     process.on('exit', this.remove);
 
-    const quoted = outsideCommand('usr/bin/docker').map((word) => `'${word.replaceAll("'", "'\\''")}'`);
-    this.bin = path.dirname(this.write('bin/docker', `#!/bin/sh\nexec ${quoted.join(' ')} "$@"\n`, 0o755));
+    const docker = shellWords(outsideCommand('usr/bin/docker'));
+    this.bin = path.dirname(this.write('bin/docker', `#!/bin/sh\nexec ${docker} "$@"\n`, 0o755));
     const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith('DOCKER_'));
     const env = {
       PATH: `${this.bin}:${process.env.PATH}`,

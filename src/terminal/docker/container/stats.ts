@@ -1,4 +1,5 @@
-import type { ContainerSummary } from '../../../api';
+import type { ContainerStats, ContainerSummary } from '../../../api';
+import { cpusUsed, memoryUsed } from '../../../api';
 import { jsonLines } from '../../../client/json-lines';
 import { formatSize } from '../../../formats/size';
 import { humanSize } from '../../../formats/units';
@@ -33,45 +34,7 @@ const pause = 500;
  */
 const sampleTime = 1_000;
 
-/** One sample of a container's resource usage, from `GET /containers/{id}/stats`. */
-interface Measured {
-  readonly name?: string;
-  readonly id?: string;
-  readonly cpu_stats?: CpuStats;
-  readonly precpu_stats?: CpuStats;
-  readonly memory_stats?: {
-    readonly usage?: number;
-    readonly limit?: number;
-    readonly stats?: Readonly<Record<string, number>>;
-  };
-  readonly networks?: Readonly<Record<string, { readonly rx_bytes?: number; readonly tx_bytes?: number }>> | null;
-  readonly blkio_stats?: {
-    readonly io_service_bytes_recursive?: readonly { readonly op?: string; readonly value?: number }[] | null;
-  };
-  readonly pids_stats?: { readonly current?: number };
-}
-
-interface CpuStats {
-  readonly cpu_usage?: { readonly total_usage?: number; readonly percpu_usage?: readonly number[] | null };
-  readonly system_cpu_usage?: number;
-  readonly online_cpus?: number;
-}
-
-function cpuPercent({ cpu_stats: now = {}, precpu_stats: before = {} }: Measured): number {
-  const used = (now.cpu_usage?.total_usage ?? 0) - (before.cpu_usage?.total_usage ?? 0);
-  const all = (now.system_cpu_usage ?? 0) - (before.system_cpu_usage ?? 0);
-  const count = now.online_cpus || (now.cpu_usage?.percpu_usage?.length ?? 0);
-  return all > 0 && used > 0 ? (used / all) * count * 100 : 0;
-}
-
-/** Returns the memory usage, excluding the inactive file cache that the kernel can reclaim. */
-function memoryOf({ memory_stats: memory = {} }: Measured): number {
-  const usage = memory.usage ?? 0;
-  const free = memory.stats?.total_inactive_file ?? memory.stats?.inactive_file ?? 0;
-  return free < usage ? usage - free : usage;
-}
-
-function row(container: string, measured: Measured | undefined, truncate: boolean) {
+function row(container: string, measured: ContainerStats | undefined, truncate: boolean) {
   const nothing = { CPUPerc: '--', MemUsage: '-- / --', MemPerc: '--', NetIO: '--', BlockIO: '--', PIDs: '--' };
   if (!measured) return { Container: container, Name: '--', ID: '', ...nothing };
   const { networks, blkio_stats: blocks, memory_stats: memory, id = '', name = '' } = measured;
@@ -83,12 +46,12 @@ function row(container: string, measured: Measured | undefined, truncate: boolea
         op.toLowerCase()[0] === letter ? value : 0,
       ),
     );
-  const [used, limit] = [memoryOf(measured), memory?.limit ?? 0];
+  const [used, limit] = [memoryUsed(measured), memory?.limit ?? 0];
   return {
     Container: container,
     Name: name.length > 1 ? name.slice(1) : '--',
     ID: truncate ? id.slice(0, 12) : id,
-    CPUPerc: `${cpuPercent(measured).toFixed(2)}%`,
+    CPUPerc: `${(cpusUsed(measured) * 100).toFixed(2)}%`,
     MemUsage: `${formatSize(used)} / ${formatSize(limit)}`,
     MemPerc: `${(limit > 0 ? (used / limit) * 100 : 0).toFixed(2)}%`,
     NetIO: `${humanSize(sum(cards.map((one) => one.rx_bytes)), 3)} / ${humanSize(sum(cards.map((one) => one.tx_bytes)), 3)}`,
@@ -99,7 +62,7 @@ function row(container: string, measured: Measured | undefined, truncate: boolea
 
 /** Tracks the latest stats sample of each container. */
 class Gauges {
-  readonly last = new Map<string, Measured | undefined>();
+  readonly last = new Map<string, ContainerStats | undefined>();
 
   constructor(
     private readonly api: Api,
@@ -115,13 +78,13 @@ class Gauges {
     this.last.set(container, undefined);
     const query = { stream: this.live ? '1' : '0' };
     const chunks = await this.api.stream('GET', `/containers/${encodePathSegment(container)}/stats`, { query });
-    const lines = jsonLines<Measured>(chunks)[Symbol.asyncIterator]();
+    const lines = jsonLines<ContainerStats>(chunks)[Symbol.asyncIterator]();
     const first = await lines.next();
     if (!first.done) this.last.set(container, first.value);
     if (this.live) void this.#follow(container, lines);
   }
 
-  async #follow(container: string, lines: AsyncIterator<Measured>): Promise<void> {
+  async #follow(container: string, lines: AsyncIterator<ContainerStats>): Promise<void> {
     try {
       for (let next = await lines.next(); !next.done; next = await lines.next()) {
         if (!this.last.has(container)) return;
