@@ -156,12 +156,13 @@ const tests = {
     await expectRun(['restore'], /notes\.txt/);
     for (const name of ['notes.txt', 'bin/ask.sh']) assert.equal(read(name), given[name]);
   },
-  'sh, lab, diff, export, doctor and snapshot work against serve': () =>
+  'sh, lab, diff, export, exec, doctor and snapshot work against serve': () =>
     served('tcp://127.0.0.1:0', async (host) => {
       await expectRun(['sh', ...host, '-c', 'docker stack deploy -q --detach=false -c shop.yml shop'], /shop_web/);
       await expectRun(['lab', ...host, 'clock'], /"now"/);
       await expectRun(['diff', ...host, 'shop.yml'], /^$/);
       await expectRun(['export', ...host, 'shop'], /nginx:1\.27/);
+      await expectRun(['exec', ...host, 'shop_web', '--', 'sh', '-c', 'echo inside; exit 7'], /^inside\n$/, 7);
       await expectRun(['doctor', ...host], /No errors/);
       await expectRun(['snapshot', ...host, '-o', at('snapshot.json')], /^/);
       assert.match(read('snapshot.json'), /shop_web/);

@@ -8,7 +8,7 @@ import { reportShortWrites } from './whole-output';
 type Command = (args: readonly string[]) => Promise<number>;
 
 /** The commands. Each import is a separate bundle, so that a command loads only the code it needs. */
-const commands: ReadonlyMap<string, () => Promise<Command>> = new Map([
+const commands = new Map<string, () => Promise<Command>>([
   ['serve', async () => (await import('./serve')).serve],
   ['sh', async () => (await import('./sh')).sh],
   ['restore', async () => (await import('./sh')).restore],
@@ -28,6 +28,7 @@ const commands: ReadonlyMap<string, () => Promise<Command>> = new Map([
   ['plan', async () => (await import('./simulations')).plan],
   ['deploy', async () => (await import('./simulations')).deploy],
   ['history', async () => (await import('./swarms')).history],
+  ['exec', async () => (await import('./swarms')).exec],
   ['connections', async () => (await import('./simulations')).connections],
   ['test', async () => (await import('./sh')).test],
   ['chaos', async () => (await import('./simulations')).chaos],
@@ -64,7 +65,7 @@ async function main([name, ...rest]: readonly string[]): Promise<number> {
 const end = (): void => void process.stdout.write('', () => process.stderr.write('', () => process.exit()));
 
 /** These commands may print for ever. The others go on after their reader has left, so that their status still counts. */
-const endlessCommands = ['sh', 'serve'];
+const endlessCommands = ['sh', 'serve', 'exec'];
 /** The status of a process that SIGPIPE has ended. */
 const closedPipeStatus = 141;
 

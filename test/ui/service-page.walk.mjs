@@ -37,6 +37,7 @@ export default async function walk(workbench, step) {
     await clickRow(/^site\s*1\/1 · port 8080 · nginx:1\.27$/);
 
     await shows('#connections tr', /store:5432.*works/);
+    await shows('#usage tr', /Task 1swarm-\d0\.\d\d \(no limit\)[\d.]+MiB/);
     await shows('#names', /tasks\.blog_site10\./);
     await shows('#mounts', '/notes.mdconfig · blog_notes');
     await shows('#variables', 'DB_PASSWORD(hidden)');

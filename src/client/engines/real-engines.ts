@@ -16,6 +16,8 @@ const connectLimit = 10;
  * failure for readings in the background. By default, fail2ban bans an address after five failed logins in ten minutes.
  */
 const pauses = { silence: 30_000, background: 300_000 };
+/** The milliseconds for which the connected engine's node ID is remembered. It gets another if it joins again. */
+const ownIDLifetime = 30_000;
 
 export interface RealEnginesOptions {
   /** The client of the connected manager, and that manager's address. */
@@ -42,7 +44,7 @@ interface Link {
 export class RealEngines implements NodeEngines {
   readonly #pool = new ConnectionPool();
   readonly #links = new Map<string, Link>();
-  #ownID: Promise<string | undefined> | undefined;
+  #own: { readonly id: Promise<string | undefined>; readonly time: number } | undefined;
 
   constructor(private readonly options: RealEnginesOptions) {}
 
@@ -80,11 +82,12 @@ export class RealEngines implements NodeEngines {
   }
 
   #readOwnID(): Promise<string | undefined> {
-    this.#ownID ??= this.options.swarm.system.info().then(
-      ({ Swarm }) => Swarm.NodeID,
-      () => (this.#ownID = undefined),
-    );
-    return this.#ownID;
+    const time = performance.now();
+    if (!this.#own || time > this.#own.time + ownIDLifetime) {
+      const id = this.options.swarm.system.info().then(({ Swarm }) => Swarm.NodeID);
+      this.#own = { id: id.catch(() => (this.#own = undefined)), time };
+    }
+    return this.#own.id;
   }
 
   #linkTo(node: Node, route: Route): Link {

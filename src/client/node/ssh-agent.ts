@@ -59,10 +59,13 @@ function jumpOptions(host: SshHost): string[] {
 export class SshAgent extends http.Agent {
   readonly #args: readonly string[];
   readonly #program: string;
+  /** A jump is a second ssh, which would outlive the first while the node doesn't answer. So both end as a group. */
+  readonly #isGroup: boolean;
 
   constructor(host: SshHost, program = 'ssh') {
     super({ keepAlive: true, maxFreeSockets: 8 });
     this.#program = program;
+    this.#isGroup = host.jumpTo !== undefined && process.platform !== 'win32';
     this.#args = [
       // ssh runs in batch mode, because there may be no terminal for prompts. The log level hides the server's banner.
       ...['-o', 'BatchMode=yes', '-o', 'ConnectTimeout=30', '-o', 'LogLevel=ERROR', '-T'],
@@ -81,17 +84,23 @@ export class SshAgent extends http.Agent {
   }
 
   override createConnection(): Duplex {
-    return new ProcessStream(startSsh(this.#program, this.#args), this.#program);
+    const child = this.#isGroup
+      ? spawn(this.#program, this.#args, { ...isolatedOptions(), detached: true })
+      : startSsh(this.#program, this.#args);
+    return new ProcessStream(child, this.#program, this.#isGroup);
   }
 }
 
 /** A child process's stdin and stdout as one stream, with the socket methods that `http.Agent` calls. */
 class ProcessStream extends Duplex {
   readonly #child: ChildProcessWithoutNullStreams;
+  /** The ID of the child's own process group, until that has ended. */
+  #group: number | undefined;
 
-  constructor(child: ChildProcessWithoutNullStreams, program: string) {
+  constructor(child: ChildProcessWithoutNullStreams, program: string, isGroup: boolean) {
     super({ allowHalfOpen: false });
     this.#child = child;
+    this.#group = isGroup ? child.pid : undefined;
     let stderr = '';
     child.stderr.setEncoding('utf8').on('data', (text: string) => {
       stderr = (stderr + text).slice(-maxStderrLength);
@@ -107,6 +116,7 @@ class ProcessStream extends Duplex {
     child.stdin.on('error', () => {}); // Write errors are ignored here, because the process's exit reports the failure.
     child.on('error', (error) => this.destroy(new Error(`${program} cannot be run: ${error.message}`)));
     child.on('close', (code, signal) => {
+      this.#group = undefined;
       if (code === 0 || this.destroyed) this.push(null);
       else this.destroy(new Error(stderr.trim() || `${program} ended with ${signal ?? `status ${code}`}`));
     });
@@ -125,7 +135,9 @@ class ProcessStream extends Duplex {
   }
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
-    this.#child.kill();
+    const group = this.#group;
+    if (group) attempt(() => process.kill(-group));
+    else this.#child.kill();
     // Closes the pipes explicitly, because a ProxyCommand may outlive ssh and hold them open.
     for (const pipe of this.#child.stdio) pipe?.destroy();
     done(error);

@@ -21,7 +21,7 @@ export interface Access {
   readonly readOnly: boolean;
 }
 
-const readOnlyText = (label: string): string =>
+export const readOnlyText = (label: string): string =>
   t('The connection to {0} is read-only. To allow changes, click READ ONLY in the status bar.', label);
 
 /** Wraps a transport so that it refuses changes while the access is read only. */

@@ -6,6 +6,7 @@ import { t } from '../../views/model/l10n';
 import { joinDescription } from '../../views/model/rows/rows';
 import type { App } from '../app';
 import { forgetLoginChoices } from '../cluster/logins';
+import { jumpActions } from '../cluster/node-engines';
 import { hasMachine } from '../cluster/reach';
 import type { RealTarget } from '../cluster/real';
 import { statusActions } from '../status-bar';
@@ -179,6 +180,7 @@ async function realActions(app: App): Promise<void> {
         ? act('unlock', t('Allow changes'), 'swarmscope.allowChanges')
         : act('lock', t('Read only'), 'swarmscope.makeReadOnly'),
       ...statusActions(),
+      ...jumpActions(app),
       act('debug-disconnect', t('Return to the simulation'), 'swarmscope.disconnectReal'),
       act('refresh', t('Reconnect'), 'swarmscope.reconnect'),
       act('plug', t('Connect to another swarm…'), 'swarmscope.connectReal'),

@@ -12,6 +12,7 @@ import { buildMissingPage, buildServicePage } from '../../views/service/page';
 import type { ServicePage } from '../../views/service/protocol';
 import type { RecentLog } from '../../views/service/recent-log';
 import { readRecentLog } from '../../views/service/recent-log';
+import { ServiceUsage } from '../../views/service/usage';
 import type { App } from '../app';
 import { applyRemedy, remedyButtons } from '../commands/remedies';
 import { changesSwarm } from '../manifest/commands';
@@ -21,8 +22,8 @@ import { setTabIcon } from '../ui/older-editors';
 import { followOutage } from '../ui/outage';
 import { showPage } from '../ui/webview-page';
 
-/** The milliseconds between two readings of the log. Neither new lines nor ages cause an event. */
-const logInterval = 5_000;
+/** The milliseconds between two readings of the log and the usage. Neither they nor ages cause an event. */
+const readInterval = 5_000;
 
 /** The tab with a service's page. It follows the service's name, so it outlasts a new deployment. */
 export class ServicePanel {
@@ -30,6 +31,7 @@ export class ServicePanel {
   readonly #actions = new Map<string, PageAction>();
   #name = '';
   #log: RecentLog | undefined;
+  #usage: ServiceUsage | undefined;
   #isClosed = false;
   /** The fix of the last problem, after a copy has tried it. */
   #tried: { readonly key: string; fix: Pick<SwarmProblem, 'fix' | 'command' | 'mayRollBack'> } | undefined;
@@ -45,11 +47,14 @@ export class ServicePanel {
     );
 
     const drawSoon = eachSecond(() => this.#draw());
-    const timer = setInterval(() => void this.#readLog(), logInterval);
+    const timer = setInterval(() => this.#read(), readInterval);
     const subscriptions = vscode.Disposable.from(
       followOutage(app, tab.webview),
       tab.webview.onDidReceiveMessage((message) => this.#receive(message).catch((error) => showError(app.log, error))),
-      tab.onDidChangeViewState(drawSoon),
+      tab.onDidChangeViewState(() => {
+        if (tab.visible && !this.#usage) this.#read();
+        drawSoon();
+      }),
       // Another swarm may have a service of the same name.
       app.onWillSwitch(() => tab.dispose()),
       { dispose: app.model.onDidChange(drawSoon) },
@@ -64,9 +69,10 @@ export class ServicePanel {
 
   show(name: string): void {
     if (name !== this.#name) this.#log = undefined;
+    if (name !== this.#name) this.#usage = undefined;
     this.#name = name;
     this.#draw();
-    void this.#readLog();
+    this.#read();
   }
 
   get #service(): Service | undefined {
@@ -85,11 +91,21 @@ export class ServicePanel {
     await vscode.commands.executeCommand(`swarmscope.${action.command}`, argument);
   }
 
-  async #readLog(): Promise<void> {
-    const { model, client } = this.#app;
+  /** Reads what the model lacks, but only while the page is in sight. */
+  #read(): void {
     const id = this.#service?.ID;
-    if (!id || !this.tab.visible || model.connection.outage) return;
+    if (!id || !this.tab.visible || this.#app.model.connection.outage) {
+      this.#usage = undefined;
+      return;
+    }
 
+    if (this.#usage?.service !== id) this.#usage = new ServiceUsage(id, () => this.#draw());
+    void this.#usage.read(this.#app);
+    void this.#readLog(id);
+  }
+
+  async #readLog(id: string): Promise<void> {
+    const { model, client } = this.#app;
     const log = await readRecentLog(model, client, id);
     if (id === this.#service?.ID) this.#log = log;
     this.#draw();
@@ -147,6 +163,7 @@ export class ServicePanel {
       problem,
       remedies,
       log: this.#log,
+      usage: this.#usage?.answers ?? new Map(),
       offer,
     });
   }

@@ -1,11 +1,15 @@
 import * as vscode from 'vscode';
 import type { EngineClient } from '../../client/engine-client';
+import { nodeLabel } from '../../client/engines/node-engines';
 import type { RawConnection } from '../../client/transport';
 import { isRefusal } from '../../client/transport';
+import { editorText } from '../../views/model/editor-text';
 import { t } from '../../views/model/l10n';
 import type { RowObject } from '../../views/model/rows/rows';
 import { nodeName, taskName } from '../../views/model/rows/task-rows';
 import type { App } from '../app';
+import { askingEngines } from '../cluster/node-engines';
+import { readOnlyText } from '../cluster/real';
 import type { CommandInput } from '../commands/command';
 import { commandTarget } from '../commands/command';
 import { notify } from '../ui/notify';
@@ -20,20 +24,30 @@ interface ShellTarget {
 export async function openShell(app: App, input: CommandInput): Promise<{ container: string } | undefined> {
   const place = await shellTargetOf(app, input);
   if (!place) return undefined;
-  if (app.real && place.node && place.node !== app.model.nodeName) {
-    throw new Error(
-      t(
-        'The container runs on {0}, but you are connected to {1}. Connect to {0} to open a shell.',
-        place.node,
-        app.model.nodeName,
-      ),
-    );
-  }
-  const client = app.real || !place.node ? app.client : app.session.client(place.node);
+
+  const client = await engineWith(app, place);
   const command = input.text('command') ?? 'sh';
   const pty = new ContainerShell(client, place.container, command);
   vscode.window.createTerminal({ name: place.name, pty, iconPath: new vscode.ThemeIcon('package') }).show();
   return { container: place.container };
+}
+
+/** Returns the client of the container's engine, or throws with the way to set one up. */
+async function engineWith(app: App, { container, node: hostname }: ShellTarget): Promise<EngineClient> {
+  // A simulated machine needn't be in the swarm.
+  if (app.real === undefined) return hostname ? app.session.client(hostname) : app.client;
+  if (app.readOnly) throw new Error(readOnlyText(app.realLabel ?? ''));
+
+  // Two nodes may have one host name, so the task decides.
+  const { tasks, nodes } = app.model.objects;
+  const task = tasks.values().find(({ Status }) => Status.ContainerStatus?.ContainerID === container);
+  const node = nodes.get(task?.NodeID ?? '') ?? nodes.values().find(({ ID }) => nodeName(app.model, ID) === hostname);
+  if (!node) return app.client;
+
+  const progress = { location: vscode.ProgressLocation.Window, title: t('Connecting to {0}…', nodeLabel(node)) };
+  const { client, reason } = await vscode.window.withProgress(progress, () => askingEngines(app).engineOf(node));
+  if (!client) throw new Error(editorText(reason));
+  return client;
 }
 
 async function shellTargetOf(app: App, input: CommandInput): Promise<ShellTarget | undefined> {
@@ -87,6 +101,7 @@ class ContainerShell implements vscode.Pseudoterminal {
   #stream: RawConnection | undefined;
   /** The input that was typed before the exec session started. */
   #pendingInput = '';
+  #isClosed = false;
 
   constructor(client: EngineClient, container: string, command: string) {
     this.#client = client;
@@ -120,6 +135,7 @@ class ContainerShell implements vscode.Pseudoterminal {
   }
 
   close(): void {
+    this.#isClosed = true;
     this.#stream?.close();
   }
 
@@ -133,6 +149,8 @@ class ContainerShell implements vscode.Pseudoterminal {
     });
     this.#exec = Id;
     const line = await this.#client.execs.start(Id, { Tty: true });
+    if (this.#isClosed) return line.close();
+
     this.#stream = line;
     await this.#resize();
     if (this.#pendingInput !== '') line.write(this.#pendingInput);

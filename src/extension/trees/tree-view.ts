@@ -8,6 +8,7 @@ import type { RowSource } from '../../views/model/rows/rows';
 import { joinDescription } from '../../views/model/rows/rows';
 import { sicknessText } from '../../views/model/sickness';
 import { treeTitleMarks } from '../../views/model/status';
+import { readUsageHover } from '../../views/model/usage-hover';
 import type { App } from '../app';
 import { remedyButtons, remedyCommand } from '../commands/remedies';
 import type { ClickCommands } from './click-commands';
@@ -21,6 +22,8 @@ const refreshInterval = 120;
 const fetchTimeout = 1_000;
 /** The number of attempts to select a row, and the milliseconds between them. VS Code batches changes for 200 ms. */
 const reveals = { most: 5, pause: 250 };
+/** The milliseconds for which a hover with measured figures is shown again, instead of a new one. */
+const usageLifetime = 10_000;
 
 /** A tree in the Activity Bar. It supplies rows to VS Code, and reports which ones changed. */
 export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode.Disposable {
@@ -38,6 +41,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
   #refreshTimer: ReturnType<typeof setTimeout> | undefined;
   /** The texts of the hovers that were shown. VS Code caches a hover until its row is refreshed. */
   readonly #hovers = new Map<TreeElement, string>();
+  readonly #usageTimers = new Set<ReturnType<typeof setTimeout>>();
   #refreshed = 0;
   #note = '';
   /** True if VS Code has fetched the rows of the last refresh. */
@@ -112,12 +116,26 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     this.onDidHover();
     const { kind, object } = element.row;
     const sickness = kind === 'service' && object ? await this.#sickness(object.id) : '';
+    const usage = await readUsageHover(this.#app, element.row);
+    if (usage) this.#expireHover(element);
+
     const note = outageNote(this.#app.model);
     this.#hovers.set(element, this.#hoverFacts(element));
     const hover = new vscode.MarkdownString(note + sickness + this.rows.tooltip(element));
+    if (usage) hover.appendMarkdown(`\n\n---\n\n${usage}`);
     if (sickness) hover.isTrusted = { enabledCommands: [remedyCommand] };
     item.tooltip = hover.value ? hover : undefined;
     return item;
+  }
+
+  /** Makes VS Code forget a hover once its figures are old, so that the next one measures again. */
+  #expireHover(element: TreeElement): void {
+    const timer = setTimeout(() => {
+      this.#usageTimers.delete(timer);
+      if (this.#hovers.has(element)) this.#hovers.set(element, '');
+      this.#refreshSoon();
+    }, usageLifetime);
+    this.#usageTimers.add(timer);
   }
 
   /** Returns the parts of a row's hover that can change while the row stays the same. */
@@ -198,6 +216,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
   dispose(): void {
     clearTimeout(this.#ageTimer);
     clearTimeout(this.#refreshTimer);
+    for (const timer of this.#usageTimers) clearTimeout(timer);
     for (const disposable of this.#disposables) disposable.dispose();
   }
 

@@ -26,6 +26,7 @@ it('a host that only a log names is shown in the row, on the page and on the map
     problem: undefined,
     remedies: [],
     log: undefined,
+    usage: new Map(),
     offer: ({ id, label }) => ({ id, label }),
   });
   expect(sections.find(({ id }) => id === 'connections')?.rows).toMatchObject([

@@ -19,7 +19,9 @@ function messages(): Set<string> {
     ...['plan', 'doctor', 'connections', 'run', 'analysis', 'compare', 'report'].flatMap((folder) =>
       literals(`src/trials/${folder}`, 'say'),
     ),
-    ...['problems', 'observation', 'rules', 'diagnosis'].flatMap((folder) => literals(`src/${folder}`, 'say')),
+    ...['client/engines', 'problems', 'observation', 'rules', 'diagnosis'].flatMap((folder) =>
+      literals(`src/${folder}`, 'say'),
+    ),
     ...pageTexts,
   ]);
 }

@@ -19,6 +19,7 @@ async function deploy(services: Parameters<Awaited<ReturnType<typeof openLiveSwa
       problem,
       remedies: [],
       log,
+      usage: new Map(),
       offer: ({ id, label }) => ({ id, label }),
     });
 

@@ -39,6 +39,8 @@ import { termHovers } from '../model/terms';
 import { listServiceFacts } from '../topology/details';
 import type { PageButton, PageHeader, Section, ServicePage, TableRow, Tone } from './protocol';
 import type { RecentLog } from './recent-log';
+import type { UsageByNode } from './usage';
+import { listUsage } from './usage';
 
 /** The command behind a button. Without an argument, it gets the service's row. */
 export interface PageAction {
@@ -56,6 +58,7 @@ export interface PageInput {
   /** The buttons that fix the problem. */
   readonly remedies: readonly PageAction[];
   readonly log: RecentLog | undefined;
+  readonly usage: UsageByNode;
   /** Registers an action, and returns its button. */
   readonly offer: (action: PageAction) => PageButton;
 }
@@ -83,9 +86,15 @@ export function buildServicePage(input: PageInput): ServicePage {
     log: log?.lines,
     note: log ? log.note : withoutLog,
   };
-  const sections = [listFacts, listTasks, listConnections, listNames, listMounts, listVariables].map((list) =>
-    list(input),
-  );
+  const sections = [
+    listFacts(input),
+    listTasks(input),
+    listUsage(model, input.service.ID, input.usage),
+    listConnections(input),
+    listNames(input),
+    listMounts(input),
+    listVariables(input),
+  ].filter((section) => section !== undefined);
   // The log usually explains a failure.
   return {
     kind: 'page',
