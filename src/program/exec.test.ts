@@ -121,3 +121,23 @@ it('exec fails if a read-only proxy refuses it, or if the status is lost', async
     expect(await execute(['web', '--', 'true'])).toMatchObject({ status: 125, said: 'swarmscope: only reads\n' });
   }
 });
+
+it('exec fails if the output is cut off, though the command has succeeded', async () => {
+  const frame = Uint8Array.of(1, 0, 0, 0, 0, 0, 0, 4, 100, 117, 109, 112);
+  const upgrade = { connection: 'Upgrade', upgrade: 'tcp' };
+  const statusAfter = async (bytes: Uint8Array) => {
+    const stream: EngineResponse['stream'] = (sink) => {
+      sink.write(bytes);
+      sink.end();
+    };
+    const json = { Running: false, ExitCode: 0 };
+    intercept = (route) => {
+      if (route.endsWith('/start')) return { status: 101, headers: upgrade, hijack: true, stream };
+      if (/^GET .*\/exec\//.test(route)) return { status: 200, headers: { 'Content-Type': 'application/json' }, json };
+      return undefined;
+    };
+    return (await execute(['web', '--', 'true'])).status;
+  };
+
+  expect([await statusAfter(frame), await statusAfter(frame.subarray(0, -1))]).toEqual([0, 125]);
+});
