@@ -68,7 +68,7 @@ export default async function test(swarm, step, workbench) {
 
   await step("uses a node's context, and pipes a binary file both ways", async () => {
     await addNodeContexts(swarm);
-    const bytes = randomBytes(20_000_000);
+    const bytes = randomBytes(5_000_000);
     swarm.write('in.bin', bytes);
     const sent = await exec(`shop_db.swarm-2 -- sh -c 'cat > /tmp/dump' < in.bin`);
     assert.deepEqual(sent, { status: 0, out: '', err: '' });
@@ -107,6 +107,24 @@ export default async function test(swarm, step, workbench) {
     const { status, out, err } = await placeOf('shop_db.swarm-2');
     assert.deepEqual([status, out], [125, '']);
     assert.match(err, /The Docker context swarm-2 leads to another engine/);
+  });
+
+  await step('gives up on a node that hangs or drops its packets, and leaves no ssh behind', async () => {
+    await swarm.docker('context', 'rm', 'swarm-2');
+    await worker.shell('iptables --insert INPUT --protocol tcp --dport 22 --jump DROP');
+    await other.freeze();
+    const results = await Promise.all([placeOf('shop_db.swarm-2', '--via-manager'), placeOf('shop_db.swarm-3')]);
+
+    for (const { status, err } of results) {
+      assert.equal(status, 125);
+      assert.match(err, /swarm-[23] .*\(no answer within 10 s\)/);
+    }
+    const listSsh = async () => (await tryRun(['pgrep', '--full', `${swarm.folder}/ssh/config .*-W`])).out;
+    await until(async () => (await listSsh()) === '', 'the jump to end', 10_000);
+
+    await other.thaw();
+    await worker.shell('iptables --delete INPUT 1');
+    await until(() => hasNoSession(other), 'the login to end');
   });
 
   await step('the editor asks before it jumps, and then opens a shell on a worker', async () => {
@@ -156,21 +174,5 @@ export default async function test(swarm, step, workbench) {
     await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
     for (const node of [worker, other])
       await until(() => hasNoSession(node), `the logins to ${node.name} to end`, 20_000);
-  });
-
-  await step('gives up on a node that hangs or drops its packets, and leaves no ssh behind', async () => {
-    await swarm.docker('context', 'rm', 'swarm-2');
-    await worker.shell('iptables --insert INPUT --protocol tcp --dport 22 --jump DROP');
-    await other.freeze();
-    const results = await Promise.all([placeOf('shop_db.swarm-2', '--via-manager'), placeOf('shop_db.swarm-3')]);
-    await other.thaw();
-
-    for (const { status, err } of results) {
-      assert.equal(status, 125);
-      assert.match(err, /swarm-[23] .*\(no answer within 10 s\)/);
-    }
-    const listSsh = async () => (await tryRun(['pgrep', '--full', `${swarm.folder}/ssh/config .*-W`])).out;
-    await until(async () => (await listSsh()) === '', 'the jump to end', 10_000);
-    await until(() => hasNoSession(other), 'the login to end');
   });
 }

@@ -226,6 +226,19 @@ describe('the jump through the manager', () => {
     expect(logins()).toHaveLength(2);
   });
 
+  it('goes through ssh in VS Code too, which gives its own agent to each request without a socket’s path', async () => {
+    const { request } = http;
+    const patched = vi.spyOn(http, 'request').mockImplementation((options) => {
+      if (!(options as http.RequestOptions).socketPath) throw new Error('the request has left ssh');
+      return request(options);
+    });
+    onTestFinished(() => patched.mockRestore());
+
+    const { engines } = setUp({ mayJump: () => true });
+    expect(reasonOf(await engines.engineOf(behind(2)))).toBeUndefined();
+    expect(patched).toHaveBeenCalled();
+  });
+
   const overSsh = { host: 'ssh://me@manager.invalid' };
 
   it.each([
@@ -245,7 +258,7 @@ describe('the jump through the manager', () => {
     expect(findJumpRoute(manager, { host: 'tcp://manager.invalid:2376' })).toBeUndefined();
   });
 
-  it('lets no text of a node become an option or a command, for ssh or in the advice', () => {
+  it('lets no text of a node become an option or a command, for ssh or in the advice', async () => {
     const pieces = [
       '-o',
       '-',
@@ -267,7 +280,7 @@ describe('the jump through the manager', () => {
     const harmless =
       /^docker context create \w[\w.+-]* --docker (host=ssh:\/\/me@\w[\w.]*|'host=ssh:\/\/me@\[[\da-f:.]+\]')$/;
 
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, (hostname, address) => {
         const node = nodeOf('n1', hostname, address);
         expect(findJumpRoute(node, overSsh)?.jumpTo ?? '0').toMatch(/^[\da-f][\da-f:.]*$/);

@@ -7,7 +7,8 @@ import type { ParsedHost } from './endpoint';
 function requestTarget(to: ParsedHost): http.RequestOptions {
   if (to.kind === 'socket') return { socketPath: to.path };
   // A placeholder host name that is never resolved. The docker command sends the same name over SSH.
-  if (to.kind === 'ssh') return { host: 'docker.example.com' };
+  // VS Code replaces the agent of each request without a socket's path, so this one gets a path that can't exist.
+  if (to.kind === 'ssh') return { host: 'docker.example.com', socketPath: '/dev/null/ssh' };
   return { protocol: to.secure ? 'https:' : 'http:', host: to.host.replace(/^\[|\]$/g, ''), port: to.port };
 }
 
