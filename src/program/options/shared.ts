@@ -6,6 +6,11 @@ export const runningSwarm = {
   host: { group: 'swarm', value: 'ADDRESS', text: 'Address of a manager: unix://, tcp://, https:// or ssh://' },
 } as const;
 
+export const viaManager = {
+  group: 'swarm',
+  text: "Reach the nodes that have no Docker context with the manager's SSH login, through the manager",
+} as const;
+
 export const runningOrSavedSwarm = {
   ...runningSwarm,
   cluster: { group: 'swarm', value: 'FILE', text: 'Snapshot or description of the swarm, instead of the running one' },

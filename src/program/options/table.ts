@@ -1,4 +1,5 @@
 import { deploy, history } from './deploy';
+import { exec } from './exec';
 import * as shared from './shared';
 import type { Command } from './types';
 
@@ -401,6 +402,7 @@ export const commands = {
     takes: 'files',
     options: {
       ...shared.trial,
+      'via-manager': shared.viaManager,
       ...shared.pullRequest,
       prune: { group: 'stacks', text: 'Plan to remove the services that the files no longer have, as docker does' },
       'resolve-image': shared.resolveImage,
@@ -426,6 +428,8 @@ export const commands = {
   deploy,
 
   history,
+
+  exec,
 
   connections: {
     summary: 'Show which services talk to each other, and which connections fail',
@@ -473,6 +477,7 @@ export const commands = {
     takes: 'name',
     options: {
       ...shared.runningSwarm,
+      'via-manager': shared.viaManager,
       cluster: { group: 'swarm', value: 'FILE', text: "Examine a file that 'swarmscope snapshot' has saved" },
       format: shared.format('json', 'markdown'),
       'show-values': { group: 'output', text: 'Show private values and whole log lines outside a terminal too' },
