@@ -7,7 +7,6 @@ import { diagnose } from '../diagnose';
 import { readObservation } from '../read';
 import type { TestSwarm } from '../testing/swarm';
 import { intercepted, testSwarm, troubles, withEngines } from '../testing/swarm';
-import { queryDnsFromJob } from './ask';
 import { planProbe, probe } from './probe';
 import { judgeProbe } from './problems';
 
@@ -173,21 +172,5 @@ describe('the network probe', () => {
     await expect(probed(swarm, { network: 'ingress' })).rejects.toThrow('These are: tiny');
     await expect(probed(swarm, { network: 'tiny' })).rejects.toThrow('needs 7 addresses, and tiny has 5');
     expect(await objectsOf(swarm.client)).toEqual(['ingress', 'tiny']);
-  });
-});
-
-describe('a DNS query from a temporary job', () => {
-  it('queryDnsFromJob returns the DNS answer that a task would get, and removes its temporary job', async () => {
-    const swarm = await testSwarm();
-    await swarm.network('front', '10.9.0.0/24');
-    await swarm.create('web', { network: 'front', replicas: 2 });
-    await swarm.pass(30);
-    const task = (await swarm.client.tasks.list())[0]!.ID;
-    const ask = (name: string, type?: string) => queryDnsFromJob(swarm.client, { task, name, type }, timeOf(swarm));
-    expect((await ask('tasks.web')).answers.toSorted()).toEqual(['10.9.0.3', '10.9.0.4']);
-    expect((await ask('3.0.9.10.in-addr.arpa', 'PTR')).answers).toEqual([expect.stringMatching(/^web\..*\.front\.$/)]);
-    expect(await ask('wbe')).toMatchObject({ rcode: 'NXDOMAIN', answers: [] });
-    await expect(ask('-x; {{.Node.ID}}')).rejects.toThrow("isn't a valid DNS name");
-    expect(await objectsOf(swarm.client)).toEqual(['front', 'ingress', 'web']);
   });
 });

@@ -19,6 +19,13 @@ export class LeftBehind extends Error {}
 
 const sleep = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
+/** Awaits work that needs the swarm's clock. A swarm with its own `pause` has a clock that moves only then. */
+export async function whileTimePasses<T>(work: Promise<T>, { pause }: RunOptions): Promise<T> {
+  const done = work.then(() => true).catch(() => true);
+  while (pause && !(await Promise.race([done, sleep(0)]))) await pause(100);
+  return work;
+}
+
 export const newRunName = (): string => `swarmscope-probe-${crypto.randomUUID().slice(0, 8)}`;
 
 /** Creates the objects of one probe, all with its name and label, and removes exactly those. */

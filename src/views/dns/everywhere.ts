@@ -1,28 +1,48 @@
 // Asks for one name from each service on each of its nodes.
 import { EngineApiError } from '../../client/transport';
+import type { RealAnswer } from '../../diagnosis/probe/dns-tools';
+import { groupBy } from '../../formats/collections';
+import { shownText } from '../../formats/credentials';
+import { shortList } from '../../observation/swarm-problem';
 import { formatDateTime } from '../model/age';
+import { t } from '../model/l10n';
 import { byName } from '../model/rows/rows';
+import type { DnsEnvironment } from './environment';
 import type { PlacedAnswer } from './model/answer-table';
 import { foldAnswers } from './model/answer-table';
+import type { ExpectedAnswer } from './model/difference';
 import type { Directory } from './model/directory';
 import { dnsOutcome } from './model/distribution';
+import type { QueryContext } from './model/explanation';
 import { explainDnsReply } from './model/explanation';
 import { mergeCauses } from './model/merge-causes';
 import { shortName } from './model/names';
 import { resultText } from './model/result';
-import type { AnswerTable, Asker, Question } from './protocol';
+import type { AnswerTable, Asker, Cause, Question } from './protocol';
 import type { AskOptions } from './queries';
 import { lookupToReply, queryContextOf, requestOf, yieldToEventLoop } from './queries';
+import { askRealSwarm, compareWithExpected } from './real';
 
-/** Its lookups change no state, so the table can follow the swarm without filling the journal. */
-export async function askEverywhere(question: Question, options: AskOptions): Promise<AnswerTable> {
+/**
+ * On a simulation, its lookups change no state, so the table can follow the swarm without filling the journal. A real
+ * swarm is asked only with an `environment` that may write, and gets the expected answers otherwise.
+ */
+export async function askEverywhere(
+  question: Question,
+  options: AskOptions,
+  { real, readOnly }: Partial<Pick<DnsEnvironment, 'real' | 'readOnly'>> = {},
+): Promise<AnswerTable> {
   const { resolver, directory, signal } = options;
   const places = listPlaces(directory);
   const lookUp = ({ id }: Asker) => resolver.lookUp(requestOf(id, question), true).catch(ignoreEndedContainer);
   // A real swarm's copy answers all queries that arrive together.
   const fromCopy = resolver.real ? await Promise.all(places.map(({ asker }) => lookUp(asker))) : undefined;
+  const askers = places.map(({ asker }) => asker);
+  const fromSwarm =
+    real && !readOnly && askers.length > 0 ? await askRealSwarm(real, question, askers, options) : undefined;
 
   const answers: PlacedAnswer[] = [];
+  const failures: { readonly place: string; readonly error: Error }[] = [];
   for (const [index, { client, asker }] of places.entries()) {
     if (signal?.aborted) break;
     const found = fromCopy ? fromCopy[index] : await lookUp(asker);
@@ -35,28 +55,41 @@ export async function askEverywhere(question: Question, options: AskOptions): Pr
     );
     if (!finding) continue;
 
-    answers.push({
-      client,
-      node: asker.node,
-      finding,
-      result: resultText({ question, finding, outcome: dnsOutcome(reply) }),
-    });
+    const got = fromSwarm?.[index];
+    const { node } = asker;
+    if (got instanceof Error) failures.push({ place: t('{0} on {1}', client, node), error: got });
+    else if (got) answers.push({ client, node, ...(await markRealAnswer(question, { reply, finding }, got, context)) });
+    else answers.push({ client, node, finding, result: resultText({ question, finding, outcome: dnsOutcome(reply) }) });
     options.progress?.(index + 1, places.length);
     await yieldToEventLoop();
   }
 
   const rows = foldAnswers(answers);
-  const asked = new Set(answers.map(({ client }) => client));
+  const asked = new Set((fromSwarm ? places : answers).map(({ client }) => client));
   const clients = [...directory.services.map(({ Spec }) => Spec.Name), ...places.map(({ client }) => client)];
   return {
     question,
     at: formatDateTime((await resolver.clock()).now).slice(11),
     answeredAt: Date.now(),
     rows: rows.map((row) => ({ ...row, finding: { ...row.finding, causes: mergeCauses(row.finding.causes) } })),
-    causes: mergeCauses(rows.flatMap(({ finding }) => finding.causes)),
+    causes: [...mergeCauses(rows.flatMap(({ finding }) => finding.causes)), ...describeFailures(failures)],
+    isReal: fromSwarm !== undefined,
     unasked: [...new Set(clients)].filter((client) => !asked.has(client)).sort(byName),
   };
 }
+
+/** An answer that is as expected has the expected cause, such as a network that the services don't share. */
+async function markRealAnswer(question: Question, expected: ExpectedAnswer, got: RealAnswer, view: QueryContext) {
+  const { finding, verdict, result } = await compareWithExpected(question, expected, got, view);
+  const isUnexpected = !verdict.isNote;
+  const known = got.answers.length === 0 ? expected.finding.causes.filter(({ isNote }) => !isNote) : [];
+  return { result, isUnexpected, finding: { ...finding, causes: isUnexpected ? [verdict] : known } };
+}
+
+const describeFailures = (failures: readonly { readonly place: string; readonly error: Error }[]): Cause[] =>
+  [...groupBy(failures, ({ error }) => error.message)].map(([message, same]) => ({
+    text: t('The lookup didn’t run in {0}: {1}', shortList(same.map(({ place }) => place)), shownText(message)),
+  }));
 
 /** Picks one task of each service on each node, and every container without a service. */
 function listPlaces(directory: Directory): { readonly client: string; readonly asker: Asker }[] {

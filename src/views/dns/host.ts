@@ -19,7 +19,7 @@ import {
   sameOrSiblingContainer,
 } from './model/asker';
 import { ClientCaches } from './model/client-cache';
-import { digArguments, questionName } from './model/dig';
+import { digArguments } from './model/dig';
 import { Directory } from './model/directory';
 import { findFailure } from './model/map-cause';
 import { declaredNames, expandShortName, knownNames, shortName } from './model/names';
@@ -28,7 +28,7 @@ import { resultText } from './model/result';
 import type { Answer, AnswerTable, Asker, Fix, FromPage, OpenResolver, Question, ToPage } from './protocol';
 import type { AnswerWithReplies, AskOptions, Resolver } from './queries';
 import { answerWithoutAsker, askDns, queryContextOf } from './queries';
-import { compareWithExpected, expectedResolver } from './real';
+import { askRealSwarm, compareWithExpected, expectedResolver } from './real';
 import { pageStrings } from './strings';
 import { NameWatch } from './watch';
 
@@ -181,7 +181,7 @@ export class DnsHost {
         return this.#runExclusive((options) => this.#askForReal(message.question, options));
       case 'everywhere':
         return this.#runExclusive(async (options) => {
-          const table = await askEverywhere(message.question, options);
+          const table = await askEverywhere(message.question, options, this.#environment);
           this.#bringToFront(0);
           this.#everywhere = table;
           this.#pending.push({ kind: 'show', what: 'everywhere' });
@@ -403,11 +403,14 @@ export class DnsHost {
     if (!real) return;
     if (readOnly) throw new Error(t('This swarm is read-only.'));
     const asker = this.#asker(question.from);
-    const { name, type } = question;
-    const got = await real.ask({ task: asker.id, name: questionName(name, type), type }, options.signal);
+    const [got] = (await askRealSwarm(real, question, [asker], options)) ?? [];
+    if (got instanceof Error) throw got;
+    if (!got) return;
+
     const view = queryContextOf(asker, options);
-    if (got)
-      await this.#ask(question, options, async (answer) => ({ real: await compareWithExpected(answer, got, view) }));
+    await this.#ask(question, options, async ({ finding, replies: [reply = { answers: [] }] }) => ({
+      real: await compareWithExpected(question, { finding, reply }, got, view),
+    }));
   }
 
   async #saveHistory(history: readonly Answer[]): Promise<void> {

@@ -108,7 +108,7 @@ export interface AnswerRow {
   /** The answer in two or three words. */
   readonly result: string;
   readonly finding: Explanation;
-  /** True if one of the row's services gets a better or more common answer on another node. */
+  /** True if the answer isn't the expected one, or one of the row's services gets a better one on another node. */
   readonly differs: boolean;
   /** True if the answer has changed since the user asked. */
   readonly isChanged?: boolean;
@@ -121,6 +121,8 @@ export interface AnswerTable {
   /** The wall time of the answers, in milliseconds. */
   readonly answeredAt: number;
   readonly rows: readonly AnswerRow[];
+  /** True if a real swarm's own tasks have answered. */
+  readonly isReal?: boolean;
   /** The causes of all rows, each once. */
   readonly causes: readonly Cause[];
   /** The services without a running task, and those that a cancelled query didn't reach. */

@@ -1,15 +1,20 @@
-import type { DnsRcode, DnsReply, LabDnsResponse } from '../../api';
+import type { DnsRcode, LabDnsResponse } from '../../api';
 import { EngineApiError } from '../../client/transport';
-import type { DnsQuestion, RealAnswer } from '../../diagnosis/probe/ask';
+import type { DnsQuestion, LookupOptions } from '../../diagnosis/probe/ask';
+import type { RealAnswer } from '../../diagnosis/probe/dns-tools';
 import type { ClusterModel } from '../model/cluster-model';
 import { t } from '../model/l10n';
 import { containerName, nodeName } from '../model/rows/task-rows';
+import type { ExpectedAnswer } from './model/difference';
+import { judgeRealAnswer } from './model/difference';
+import { questionName } from './model/dig';
 import { isRunning } from './model/directory';
-import { answerText } from './model/distribution';
-import type { QueryContext, Reply } from './model/explanation';
+import { dnsOutcome } from './model/distribution';
+import type { QueryContext } from './model/explanation';
 import { explainDnsReply } from './model/explanation';
-import type { Answer, Asker, Cause } from './protocol';
-import type { AnswerWithReplies, Resolver } from './queries';
+import { resultText } from './model/result';
+import type { Answer, Asker, Question } from './protocol';
+import type { AskOptions, Resolver } from './queries';
 import { lookupToReply } from './queries';
 
 /** The DNS panel's access to a real swarm. */
@@ -20,8 +25,11 @@ export interface RealSwarm {
    * running gets undefined.
    */
   expect(questions: readonly DnsQuestion[], signal?: AbortSignal): Promise<(LabDnsResponse | undefined)[]>;
-  /** Runs a query on the real swarm. Returns undefined if the user declines. */
-  ask(question: DnsQuestion, signal?: AbortSignal): Promise<RealAnswer | undefined>;
+  /** Runs queries on the real swarm. One that fails gets its error. Returns undefined if the user declines. */
+  ask(
+    questions: readonly DnsQuestion[],
+    options: Pick<LookupOptions, 'signal' | 'progress'>,
+  ): Promise<(RealAnswer | Error)[] | undefined>;
 }
 
 /**
@@ -84,48 +92,39 @@ function withoutGuesses({ reply, trace, troubles, recordsOverUdp }: LabDnsRespon
   };
 }
 
+/** Returns undefined if the user declines. */
+export const askRealSwarm = (
+  real: RealSwarm,
+  { name, type }: Question,
+  askers: readonly Asker[],
+  { signal, progress }: AskOptions,
+) =>
+  real.ask(
+    askers.map(({ id }) => ({ task: id, name: questionName(name, type), type })),
+    { signal, progress },
+  );
+
 export async function compareWithExpected(
-  expected: AnswerWithReplies,
+  question: Question,
+  expected: ExpectedAnswer,
   got: RealAnswer,
   view: QueryContext,
-): Promise<Answer['real']> {
-  const { name, type } = expected.question;
+): Promise<NonNullable<Answer['real']> & { readonly result: string }> {
+  const { name, type } = question;
   const answers = got.answers.map((data) => ({ name, type, ttl: 0, data }));
   const reply = lookupToReply({ rcode: got.rcode as DnsRcode, answers });
-  const found = await explainDnsReply(expected.question, { reply }, { ...view, isExpected: false });
+  const { lack, ...found } = await explainDnsReply(question, { reply }, { ...view, isExpected: false });
+
   // Drop the tasks behind a VIP, because the query on the real swarm saw only addresses.
   const targets = found.targets.map(({ behind: _, ...target }) => target);
   const addresses = targets.map(({ address, owner }) => `${address} (${owner})`).join(', ');
   const hasVip = found.targets.some(({ behind }) => behind);
   const sentence = hasVip ? t('{0} resolves to {1}.', found.name, addresses) : found.sentence;
-  const verdict = verdictOf(expected.replies[0]!, reply, view.asker);
-  const isGood = answers.length > 0 && verdict.isNote === true;
-  return { finding: { ...found, sentence, targets, causes: [], isGood }, verdict, text: got.text };
-}
 
-function verdictOf(expected: DnsReply, real: Reply, { node }: Asker): Cause {
-  if (answerText(expected) === answerText(real))
-    return { text: t('The real swarm’s DNS answer matches the simulated one.'), isNote: true };
-  if (expected.answers.length === 0)
-    return {
-      text: t('The simulated copy doesn’t know this name, so it can’t confirm the real DNS answer.'),
-      isNote: true,
-    };
-  const known = new Set(expected.answers.map(({ data }) => data));
-  // A DNS message over UDP holds 512 bytes, and a record takes its name plus 16 bytes.
-  const isFull = (real.answers.length + 2) * (expected.question.name.length + 16) > 512;
-  if (isFull && real.answers.length > 0 && real.answers.every(({ data }) => known.has(data)))
-    return {
-      text: t(
-        'The real swarm returned expected addresses, but only some of them, because long DNS answers are truncated over UDP. The remaining addresses weren’t checked.',
-      ),
-      isNote: true,
-    };
-  return {
-    text: t('The real swarm’s DNS answer differs from the simulated one.'),
-    advice: t(
-      'Unless a task has just started or stopped, the node {0} has missing or stale DNS records. Check port 7946 between the nodes.',
-      node,
-    ),
-  };
+  const verdict = judgeRealAnswer(expected, got, targets, view.asker);
+  const isGood = answers.length > 0 && verdict.isNote === true;
+  const finding = { ...found, sentence, targets, causes: [], isGood, ...(lack && !hasVip && !isGood && { lack }) };
+  const outcome = got.rcode === 'unresolved' ? 'NXDOMAIN' : dnsOutcome(reply);
+  const text = got.command ? `$ ${got.command}\n${got.text}` : got.text;
+  return { finding, verdict, text, result: hasVip ? t('virtual IP') : resultText({ question, finding, outcome }) };
 }

@@ -11,6 +11,8 @@ export interface PlacedAnswer {
   readonly node: string;
   readonly result: string;
   readonly finding: Explanation;
+  /** Set for a real swarm's own answer. */
+  readonly isUnexpected?: boolean;
 }
 
 /** Two answers are equal if they lead to the same containers, or fail in the same way. */
@@ -26,8 +28,8 @@ const usualFirst = (a: readonly PlacedAnswer[], b: readonly PlacedAnswer[]): num
   finalTargets(b[0]!.finding).length - finalTargets(a[0]!.finding).length;
 
 /**
- * Folds equal answers into one row. A row differs if one of its services gets a better or more common answer on another
- * node. Such rows come first, and then the other failures.
+ * Folds equal answers into one row. A row differs if it isn't what a real swarm should answer or, on a simulation, if one
+ * of its services gets a better or more common answer on another node. Such rows come first, and then the other failures.
  */
 export function foldAnswers(answers: readonly PlacedAnswer[]): AnswerRow[] {
   const groups = Object.values(groupBy(answers, answerKey)).sort(usualFirst);
@@ -35,7 +37,7 @@ export function foldAnswers(answers: readonly PlacedAnswer[]): AnswerRow[] {
 
   const rows = groups.map((group): AnswerRow => {
     const clients = listClients(group);
-    const differs = clients.some(({ name }) => seen.has(name));
+    const differs = group[0]?.isUnexpected ?? clients.some(({ name }) => seen.has(name));
     for (const { name } of clients) seen.add(name);
 
     const { result, finding } = group[0]!;

@@ -17,13 +17,14 @@ export function createTableElement(caption: string, heads: readonly string[]): H
 
 /** Renders the answers from everywhere. The causes stand below the rows, so that they don't push any out of sight. */
 export function answerTableView(
-  { question, at, rows, causes, unasked }: AnswerTable,
+  { question, at, rows, causes, unasked, isReal }: AnswerTable,
   real: string,
   fixer: FixRunner,
 ): HTMLElement {
   const asked = question.type === 'A' ? question.name : `${question.name} ${question.type}`;
   const title = rows.length === 1 ? say('sameAnswer', asked) : say('differentAnswers', asked, rows.length);
-  const table = createTableElement(`${title} · ${real ? say('expected', real) : at}`, ['answer', 'askedBy']);
+  const source = isReal ? say('measuredOn', real) : say('expected', real);
+  const table = createTableElement(`${rows.length > 0 ? title : asked} · ${real ? source : at}`, ['answer', 'askedBy']);
   table.rows[0]?.classList.add('unseen');
   table.append(...rows.map(answerRowView));
 
