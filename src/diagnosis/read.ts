@@ -1,18 +1,18 @@
 import type { NetworkResource, Node, Service, Swarm, SystemInfo, Task } from '../api';
 import type { EngineClient } from '../client/engine-client';
 import { isBrokenAnswer, refusalOf } from '../client/transport';
-import { credentialContextOf, shownOutput } from '../formats/credentials';
 import { say } from '../formats/message';
 import { quoteIfNeeded } from '../formats/words';
 import { withMemory } from '../observation/history/memory';
 import { taskCredentialContext } from '../observation/known';
 import { LogReader, textsOf } from '../observation/logs';
+import { NodeReader } from '../observation/node-reader';
 import type { Observation, Unread } from '../observation/observation';
 import { byID, isDown, tasksByService } from '../observation/observation';
 import { forEachConcurrently, maxConcurrency, NoAnswer, withTimeout } from '../observation/requests';
 import { verbatim } from '../observation/swarm-problem';
-import { errorLine } from '../rules/tasks/failures';
 import { sameSpec } from '../simulation/swarm/orchestrator/spec-equality';
+import { readContainerEnds } from './ended-containers';
 import { StartingChecks } from './starting-checks';
 import { diagnoseService } from './state';
 
@@ -113,7 +113,6 @@ export async function readObservation(
   const tasks = services && (await attempt('docker service ps SERVICE', get<Task[]>('/tasks')));
 
   const logs = new Map<string, readonly string[]>();
-  const failedChecks = new Map<string, string>();
   const trustRoot = cluster?.TLSInfo?.TrustRoot ?? self?.Cluster?.TLSInfo?.TrustRoot;
   const now = time || latestChange([...(nodes ?? []), ...(tasks ?? [])]);
   // The default bridge's creation time is the engine's start time, because an engine recreates that bridge at each
@@ -131,7 +130,6 @@ export async function readObservation(
     networks,
     localNetworks: listed?.filter(({ Scope }) => Scope === 'local'),
     logs,
-    failedChecks,
     unread,
   };
   const counted = new Set((services ?? []).filter(counts ?? (() => true)).map(({ ID }) => ID));
@@ -151,7 +149,7 @@ export async function readObservation(
   const log = (task: Task) =>
     detail(`docker service logs ${task.ID}`, () => readEndOfLog(reader, task, swarm, listTimeout / 4));
   hung.clear();
-  await forEachConcurrently(crashed, async (task) => {
+  const readLog = async (task: Task) => {
     // A node that has just stopped responding still counts as ready, so fall back to the log of a task that failed the
     // same way on another node.
     const other = tasksByService(swarm)
@@ -166,40 +164,16 @@ export async function readObservation(
       );
     const lines = (await log(task)) ?? (other && (await log(other)));
     if (lines) logs.set(task.ID, lines);
+  };
 
-    const output = await withTimeout(listTimeout / 3, () => failedCheckOf(client, task, swarm), signal).catch(
-      () => undefined,
-    );
-    if (output !== undefined) failedChecks.set(task.ID, output);
-  });
-  return { ...swarm, silentNodes: reader.silentNodes };
+  const engines = new NodeReader(client, { nodes, manager: self?.NodeID, signal });
+  const [ends] = await Promise.all([readContainerEnds(engines, crashed, swarm), forEachConcurrently(crashed, readLog)]);
+  return { ...swarm, ...ends, unseen: engines.unseen, silentNodes: reader.silentNodes };
 }
 
 /** Returns the lines that may tell why a task has ended. The timeout is in milliseconds. */
 export const readEndOfLog = async (reader: LogReader, task: Task, swarm: Observation, timeout: number) =>
   textsOf(await reader.readCleanLines(task, { lines: 50, timeout }, taskCredentialContext(task, swarm)));
-
-/** Returns the output of the health check that failed last in a task's container, or in a like one on the manager. */
-async function failedCheckOf(client: EngineClient, task: Task, swarm: Observation): Promise<string | undefined> {
-  // A task that has crashed didn't end by its health check.
-  if (task.Status.State === 'failed' && !task.Status.Err?.includes('unhealthy')) return undefined;
-
-  const local = [task, ...(tasksByService(swarm).get(task.ServiceID) ?? [])].find(
-    ({ NodeID, Status, Spec }) =>
-      NodeID === swarm.self?.NodeID && Status.State === task.Status.State && sameSpec(Spec, task.Spec),
-  );
-  const id = local?.Status.ContainerStatus?.ContainerID;
-  if (!id) return undefined;
-
-  const { State, Config } = await client.containers.inspect(id);
-  const check = State.Health?.Log.at(-1);
-  if (!check?.ExitCode) return undefined;
-
-  // The container also has its image's variables.
-  const known = credentialContextOf({ Env: Config?.Env }, taskCredentialContext(task, swarm));
-  const lines = check.Output.split('\n').map((line) => shownOutput(line, known));
-  return errorLine(lines) ?? '';
-}
 
 /** Returns the latest `UpdatedAt`, as a substitute when the engine's time is unknown. */
 export const latestChange = (objects: readonly { readonly UpdatedAt: string }[]): number =>

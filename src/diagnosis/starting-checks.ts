@@ -1,11 +1,12 @@
-// Finds the starting tasks whose health check can't run at all. The API shows that only for the manager's containers.
+// Finds the starting tasks whose health check can't run at all. Only a task's own node shows that.
 
 import type { Task } from '../api';
 import type { EngineClient } from '../client/engine-client';
 import { commandLineOf } from '../observation/data/servers';
+import { NodeReader } from '../observation/node-reader';
 import type { Observation } from '../observation/observation';
 import { timeInState } from '../observation/observation';
-import { forEachConcurrently, maxConcurrency, withTimeout } from '../observation/requests';
+import { forEachConcurrently, maxConcurrency } from '../observation/requests';
 import { isLive } from '../observation/slots';
 import { missingProgram } from '../rules/tasks/unhealthy';
 
@@ -26,25 +27,30 @@ export class StartingChecks {
   async read(swarm: Observation, counts: (task: Task) => boolean = () => true): Promise<ReadonlyMap<string, string>> {
     const lastLook = ({ ID }: Task) => this.#lastLooks.get(ID) ?? 0;
     const due = (swarm.tasks ?? [])
-      .filter((task) => task.Status.State === 'starting' && isLive(task) && task.NodeID === swarm.self?.NodeID)
+      .filter((task) => task.Status.State === 'starting' && isLive(task))
       .filter((task) => counts(task) && Math.min(timeInState(task, swarm), swarm.now - lastLook(task)) >= times.pause)
       .sort((a, b) => lastLook(a) - lastLook(b));
 
+    const reader = new NodeReader(this.client, {
+      nodes: swarm.nodes,
+      manager: swarm.self?.NodeID,
+      timeout: times.answer,
+    });
     await forEachConcurrently(due.slice(0, maxConcurrency), async (task) => {
       this.#lastLooks.set(task.ID, swarm.now);
-      const program = await withTimeout(times.answer, () => this.#findMissingProgram(task)).catch(() => undefined);
+      const program = await this.#findMissingProgram(task, reader);
       if (program) this.#missing.set(task.ID, program);
     });
     return new Map(this.#missing);
   }
 
-  async #findMissingProgram({ Status, Spec }: Task): Promise<string | undefined> {
+  async #findMissingProgram({ NodeID, Status, Spec }: Task, reader: NodeReader): Promise<string | undefined> {
     const id = Status.ContainerStatus?.ContainerID;
     if (!id || installsPrograms.test(commandLineOf(Spec.ContainerSpec ?? {}))) return undefined;
 
-    const { State, Config } = await this.client.containers.inspect(id);
-    const check = State.Health?.Log.at(-1);
-    const test = Config?.Healthcheck?.Test?.join(' ') ?? '';
+    const container = await reader.ask(NodeID, undefined, (engine) => engine.containers.inspect(id));
+    const check = container?.State.Health?.Log?.at(-1);
+    const test = container?.Config?.Healthcheck?.Test?.join(' ') ?? '';
     if (!check?.ExitCode || hasFallback.test(test)) return undefined;
 
     // A script that the check runs may do without a program, so only one in the check itself counts.

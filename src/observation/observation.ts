@@ -26,8 +26,16 @@ export interface Observation {
   readonly logs?: ReadonlyMap<string, readonly string[]> | undefined;
   /** The IDs of the nodes that have left a request for a log unanswered. */
   readonly silentNodes?: readonly string[] | undefined;
-  /** The output of the last failed health check, by task ID. The API shows it only for the manager's containers. */
+  /** The output of the last failed health check, by task ID. */
   readonly failedChecks?: ReadonlyMap<string, string> | undefined;
+  /** What their own nodes show about the containers of some troubled tasks, by task ID. */
+  readonly containerEnds?: ReadonlyMap<string, ContainerEnd> | undefined;
+  /** The bytes that running tasks with a memory limit need, by task ID. */
+  readonly memoryUse?: ReadonlyMap<string, number> | undefined;
+  /** The sockets on which a task listens, by the ID of its service. Only a probe finds them. */
+  readonly listeners?: ReadonlyMap<string, readonly Listener[]> | undefined;
+  /** The questions that a node's own engine has left unanswered. */
+  readonly unseen?: readonly UnseenNode[] | undefined;
   /** The program that the health check of a starting task lacks, by task ID. */
   readonly unrunnableChecks?: ReadonlyMap<string, string> | undefined;
   /** The hidden values of the images' own variables. No quoted output may show them. */
@@ -51,6 +59,35 @@ export interface Sighting {
   readonly starting: number;
   /** The time for which it was `running`. */
   readonly running: number;
+}
+
+export interface ContainerEnd {
+  readonly isOutOfMemory: boolean;
+  /** True if one of its last five health checks has failed. */
+  readonly hasFailedCheck: boolean;
+}
+
+export interface Listener {
+  readonly port: number;
+  readonly isLoopback: boolean;
+  readonly isUdp: boolean;
+}
+
+export type NodeTopic = 'health' | 'kill' | 'files' | 'memory' | 'volumes' | 'ports';
+
+export interface NodeQuestion {
+  readonly topic: NodeTopic;
+  readonly serviceIDs: readonly string[];
+}
+
+export interface UnseenNode extends NodeQuestion {
+  readonly nodeID: string;
+  /** One sentence that names the node. */
+  readonly reason: Message;
+  /** True if the user could agree to a jump through the manager. */
+  readonly mayJump?: boolean | undefined;
+  /** True if Swarmscope gave up waiting for the node. */
+  readonly hangs: boolean;
 }
 
 /** A request that failed. */

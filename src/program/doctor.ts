@@ -6,8 +6,9 @@ import { ask } from './ask';
 import { parseSiteUrl } from './doctor-sites';
 import { Progress } from './plans/progress';
 import '../imitations/guests/install';
-import type { Observation } from '../diagnosis';
+import { messageOf } from '../api/errors';
 import { withoutPrivateData } from '../diagnosis/passed-on';
+import type { ProbeResult } from '../diagnosis/probe/probe';
 import { announcementOf, planProbe, probe } from '../diagnosis/probe/probe';
 import { LeftBehind } from '../diagnosis/probe/temporary';
 import type { Message } from '../formats/message';
@@ -15,6 +16,7 @@ import { english } from '../formats/message';
 import { escapeCiCommands, formatJson, oneLine } from '../formats/one-line';
 import { isImageReference } from '../formats/reference';
 import { LogReader } from '../observation/logs';
+import type { ExaminedSwarm } from '../rules/in-swarm';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import type { ClusterView } from '../stack/checks';
@@ -23,10 +25,12 @@ import { findProfile } from '../trials/copy/machines';
 import { connectionsIn, fullReport, readForReport } from '../trials/doctor/examine';
 import type { Examination } from '../trials/doctor/report';
 import {
+  listOpenServers,
   markIgnored,
   markSilenced,
   reportOfSnapshot,
   withFailure,
+  withListeners,
   withProbe,
   withWhatIf,
 } from '../trials/doctor/report';
@@ -145,20 +149,35 @@ async function examine(values: Values, stack: string | undefined): Promise<Exami
     const report = await markSilenced({ ...found, problems }, await readProjectSilences(stack, cluster));
     return toShown(values['what-if'] ? await addWhatIf(report, async () => cluster, stack) : report, cluster);
   }
-  const { swarm, diagnosis } = await withSwarm(values, async (client) => {
-    const read = await readForReport(client, { stack });
-    return {
-      swarm: read,
-      diagnosis: await whileTrying(() =>
-        fullReport({ swarm: read, stack, host: nodeTimers, readLogs: new LogReader(client).readAll }),
-      ),
-    };
-  });
+
+  const first = await diagnose(values, stack);
+  const probed = values.probe ? await runProbe(first, values) : 'skipped';
+  if (probed === 'interrupted') return undefined;
+
+  // The ports that the probe has found decide connections, so the swarm is examined again with them.
+  const result = probed === 'skipped' || probed instanceof Error ? undefined : probed;
+  const { swarm, diagnosis } = result?.listeners ? await diagnose(values, stack, result) : first;
 
   let report = await markSilenced(diagnosis, await readProjectSilences(stack, swarm));
-  if (values['what-if']) report = await addWhatIf(report, () => withSwarm(values, readCluster), stack);
-  return toShown(values.probe ? await addProbe(report, swarm, values) : report, swarm);
+  const load = async () => ({ ...(await withSwarm(values, readCluster)), nodeVolumes: swarm.nodeVolumes });
+  if (values['what-if']) report = await addWhatIf(report, load, stack);
+  if (result) report = withProbe(report, result);
+  if (probed instanceof Error) report = withFailure(report, 'probe', probed);
+  return toShown(report, swarm);
 }
+
+interface Diagnosed {
+  readonly swarm: ExaminedSwarm;
+  readonly diagnosis: Examination;
+}
+
+const diagnose = (values: Values, stack: string | undefined, probed?: ProbeResult): Promise<Diagnosed> =>
+  withSwarm(values, async (client) => {
+    const read = await readForReport(client, { stack, measuresMemory: true });
+    const swarm = probed ? withListeners(read, probed) : read;
+    const readLogs = new LogReader(client).readAll;
+    return { swarm, diagnosis: await whileTrying(() => fullReport({ swarm, stack, host: nodeTimers, readLogs })) };
+  });
 
 async function addWhatIf(
   report: Examination,
@@ -176,7 +195,10 @@ async function addWhatIf(
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-async function addProbe(report: Examination, swarm: Observation, values: Values): Promise<Examination | undefined> {
+async function runProbe(
+  { swarm, diagnosis }: Diagnosed,
+  values: Values,
+): Promise<ProbeResult | Error | 'skipped' | 'interrupted'> {
   const controller = new AbortController();
   const { signal } = controller;
   const stop = () => controller.abort();
@@ -184,21 +206,22 @@ async function addProbe(report: Examination, swarm: Observation, values: Values)
   const ignore = () => {};
   try {
     const published = Number(values['probe-port']) || undefined;
-    const plan = planProbe(swarm, { network: values.network, image: values['probe-image'], published });
+    const servers = listOpenServers(diagnosis);
+    const plan = planProbe(swarm, { network: values.network, image: values['probe-image'], published, servers });
     return await withWritableSwarm(values, async (client) => {
       showProgress();
       for (const sentence of announcementOf(plan)) process.stderr.write(`${oneLine(english(sentence))}\n`);
-      if (!values.yes && !(await agrees(`Start it on ${oneLine(client.transport.label)}?`))) return report;
+      if (!values.yes && !(await agrees(`Start it on ${oneLine(client.transport.label)}?`))) return 'skipped';
       for (const name of signals) process.on(name, stop);
       process.stderr.on('error', ignore);
-      return withProbe(report, await probe(client, plan, { signal, progress: showProgress }));
+      return probe(client, plan, { signal, progress: showProgress });
     });
   } catch (error) {
     if (isUsageError(error)) throw error;
-    if (!signal.aborted) return withFailure(report, 'probe', error);
+    if (!signal.aborted) return new Error(messageOf(error));
     showProgress();
     printError(error instanceof LeftBehind ? error.message : 'The probe was interrupted, and its objects are removed.');
-    return undefined;
+    return 'interrupted';
   } finally {
     for (const name of signals) process.off(name, stop);
     process.stderr.off('error', ignore);

@@ -81,6 +81,8 @@ export interface Undecided {
   /** Moves it before or behind the other causes of its symptom. */
   readonly odds?: 'likely' | 'unlikely' | undefined;
   readonly probe?: ProbeQuestion;
+  /** The name of the service whose ports decide it. */
+  readonly server?: string | undefined;
 }
 
 export type Verdict = 'ruled-out' | Undecided | { readonly confirmed: Message; readonly fix: Message };

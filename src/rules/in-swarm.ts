@@ -26,7 +26,8 @@ export const layers = [
 ] as const;
 
 /** An observation with the objects that only doctor's full report reads. */
-export type ExaminedSwarm = Observation & Pick<ClusterView, 'configs' | 'volumes' | 'onManager' | 'images'>;
+export type ExaminedSwarm = Observation &
+  Pick<ClusterView, 'configs' | 'volumes' | 'nodeVolumes' | 'onManager' | 'images'>;
 
 /** What a rule gets beside the swarm. It holds the facts whose readers `check` must not load. */
 export interface SwarmScope {

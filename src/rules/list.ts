@@ -196,6 +196,7 @@ import { crashLoop } from './tasks/crash-loop';
 import { diskFull } from './tasks/disk-full';
 import { exitLoop } from './tasks/exit-loop';
 import { localhostIpv6 } from './tasks/localhost-ipv6';
+import { memoryNearlyFull } from './tasks/memory-nearly-full';
 import { mutualWait } from './tasks/mutual-wait';
 import { newError, repeatedError } from './tasks/repeated-error';
 import { restartGivesUp } from './tasks/restart-gives-up';
@@ -476,6 +477,7 @@ export const families = {
     failingHealthCheck,
     exitLoop,
     diskFull,
+    memoryNearlyFull,
     bindPathMissing,
     startFailed,
     startStalled,

@@ -17,6 +17,8 @@ import { subnetUses } from '../../observation/subnets';
 import type { Diagnosis } from '../../observation/swarm-problem';
 import { hostnameOf, shortList, verbatim } from '../../observation/swarm-problem';
 import { stripPrefixLength } from '../../simulation/network/address';
+import type { ServerSearch } from './listeners';
+import { announceSearch, chooseServers, findListeners } from './listeners';
 import type { Pings } from './ping';
 import { pingTargets } from './ping';
 import type { Cell } from './problems';
@@ -24,7 +26,7 @@ import { judgeProbe } from './problems';
 import type { Balancer, BalancerOutcome, Round } from './script';
 import { lastRound, probeScript, serverPort } from './script';
 import type { RunOptions } from './temporary';
-import { newRunName, probeImage, TemporaryRun } from './temporary';
+import { newRunName, probeImage, TemporaryRun, whileTimePasses } from './temporary';
 
 /** The objects that a probe will create. */
 export interface ProbePlan {
@@ -42,6 +44,7 @@ export interface ProbePlan {
   /** True if the swarm loses its quorum when a manager restarts. */
   readonly needsEveryManager: boolean;
   readonly advertised: AdvertisedAddresses;
+  readonly search: ServerSearch;
 }
 
 export interface Matrix {
@@ -55,7 +58,7 @@ export interface Matrix {
   readonly mesh?: { readonly port: number; readonly nodes: readonly BalancerOutcome[] } | undefined;
 }
 
-export interface ProbeResult extends Diagnosis {
+export interface ProbeResult extends Diagnosis, Pick<Observation, 'listeners' | 'unseen'> {
   readonly matrix: Matrix;
 }
 
@@ -67,12 +70,14 @@ export interface ProbeChoice {
   readonly network?: string | undefined;
   readonly image?: string | undefined;
   readonly published?: number | undefined;
+  /** The names of the services whose ports the probe finds. */
+  readonly servers?: readonly string[];
 }
 
 /** Plans a probe without sending a request. Throws if the swarm or network can't be probed. */
 export function planProbe(
   swarm: Observation,
-  { network: wanted, image = probeImage, published }: ProbeChoice = {},
+  { network: wanted, image = probeImage, published, servers = [] }: ProbeChoice = {},
 ): ProbePlan {
   if (!swarm.nodes) throw new Error("the swarm's nodes can't be listed");
   const fits = (node: Node) => takesTasks(node) && node.Description?.Platform?.OS === 'linux';
@@ -97,7 +102,8 @@ export function planProbe(
   const port = swarm.self?.Cluster?.DataPathPort || 4789;
   const needsEveryManager = restartLosesQuorum(swarm);
   const advertised = findAdvertisedAddresses(swarm);
-  return { name: newRunName(), image, nodes, network, port, published, leftOut, needsEveryManager, advertised };
+  const search = chooseServers(swarm, servers);
+  return { name: newRunName(), image, nodes, network, port, published, leftOut, needsEveryManager, advertised, search };
 }
 
 /** Throws unless a network has addresses for the tasks, for the balancers of new nodes, and for the virtual IP. */
@@ -112,7 +118,7 @@ export const probeableNetworks = ({ networks = [] }: Observation): NetworkResour
   networks.filter(({ Driver, Ingress }) => Driver === 'overlay' && !Ingress);
 
 /** Returns the sentences that the user reads before agreeing to a probe. */
-export const announcementOf = ({ name, image, nodes, network, published }: ProbePlan): Message[] => [
+export const announcementOf = ({ name, image, nodes, network, published, search }: ProbePlan): Message[] => [
   network
     ? say('The network probe creates the global service {0} on the existing network {1}.', name, network.Name)
     : say('The network probe creates an overlay network and a global service, both named {0}.', name),
@@ -129,6 +135,7 @@ export const announcementOf = ({ name, image, nodes, network, published }: Probe
     shortList(nodes.map(hostnameOf)),
   ),
   say('If requests get lost, a second service pings its tasks. It runs as root, with the one capability NET_RAW.'),
+  ...announceSearch(search),
   say(
     'The network probe removes the service and networks that it created. If the probe is killed, its tasks exit by themselves after {0} minutes.',
     probeLifetime / 60,
@@ -151,6 +158,15 @@ export type ProbeOptions = Omit<RunOptions, 'image'> & { readonly progress?: ((s
 
 /** Tests names, traffic and balancers between all nodes. Writes to the swarm, and always cleans up. */
 export async function probe(client: EngineClient, plan: ProbePlan, options: ProbeOptions = {}): Promise<ProbeResult> {
+  const result = await probeNetwork(client, plan, options);
+  if (plan.search.servers.length === 0) return result;
+
+  options.progress?.(say('Listing the ports of the servers'));
+  const search = findListeners(client, plan.search, { ...options, image: plan.image });
+  return { ...result, ...(await whileTimePasses(search, options)) };
+}
+
+async function probeNetwork(client: EngineClient, plan: ProbePlan, options: ProbeOptions): Promise<ProbeResult> {
   const run = new TemporaryRun(client, plan.name, { ...options, image: plan.image });
   try {
     options.progress?.(say('Starting a test task on each node'));

@@ -1,6 +1,7 @@
 import { onTestFinished } from 'vitest';
 import type { ContainerSpec, NetworkCreateRequest, Node, NodeSpec, ServiceSpec, TaskSpec } from '../../api';
 import { EngineClient } from '../../client/engine-client';
+import { simulatedEngines } from '../../client/engines/simulated-engines';
 import { openSimulation } from '../../client/simulation';
 import type { Transport, TransportRequest } from '../../client/transport';
 import { english } from '../../formats/message';
@@ -44,6 +45,11 @@ export async function testSwarm(config: Partial<ClusterConfig> = {}) {
   return {
     client,
     clientOf,
+    /** Lets the client reach each node's engine. `wrap` may change or watch what a node answers. */
+    reachNodes(wrap: (node: string, engine: EngineClient) => EngineClient = (_, engine) => engine) {
+      client.engines = simulatedEngines(client, (node) => wrap(node, clientOf(node)));
+      return client.engines;
+    },
     pass: (seconds: number) => client.lab.step({ milliseconds: seconds * 1_000 }),
     create: (name: string, wishes: ServiceOptions = {}) => client.services.create(specOf(name, wishes)),
     async update(name: string, wishes: ServiceOptions) {

@@ -1,5 +1,4 @@
 import * as vscode from 'vscode';
-import type { Observation } from '../../diagnosis';
 import { readObservation } from '../../diagnosis';
 import { withoutPrivateData } from '../../diagnosis/passed-on';
 import type { ProbeResult } from '../../diagnosis/probe/probe';
@@ -7,11 +6,12 @@ import { announcementOf, planProbe, probe, probeableNetworks } from '../../diagn
 import { LeftBehind } from '../../diagnosis/probe/temporary';
 import type { Message } from '../../formats/message';
 import { LogReader } from '../../observation/logs';
+import type { ExaminedSwarm } from '../../rules/in-swarm';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { judgeSwarm } from '../../trials/doctor/judged';
 import { readForReport } from '../../trials/doctor/read-for-report';
 import type { Examination } from '../../trials/doctor/report';
-import { withProbe, withWhatIf } from '../../trials/doctor/report';
+import { listOpenServers, withListeners, withProbe, withWhatIf } from '../../trials/doctor/report';
 import type { WhatIf } from '../../trials/doctor/what-if';
 import { reportMarkdown } from '../../trials/report/markdown';
 import { reportOfSwarm } from '../../trials/report/of-swarm';
@@ -19,6 +19,7 @@ import { outageTexts } from '../../views/model/connection';
 import { t } from '../../views/model/l10n';
 import { pageHtml } from '../../views/page-html';
 import type { App } from '../app';
+import { askForJump } from '../cluster/node-engines';
 import { profileOf } from '../cluster/profile';
 import { timers } from '../cluster/simulation';
 import { remedyCommand } from '../commands/remedies';
@@ -33,7 +34,7 @@ import { ReportWatch } from './report-watch';
 import { silenceInWorkspace } from './silences';
 
 interface Results {
-  readonly swarm: Observation;
+  readonly swarm: ExaminedSwarm;
   readonly diagnosis: Examination;
   readonly time: Date;
   readonly watch: ReportWatch;
@@ -58,6 +59,7 @@ export class DoctorTab implements Tab {
   #status = { status: '', hasFailed: false };
   /** True if an outage has been detected since the report was made. */
   #hasSeenOutage = false;
+  #hasAskedForJump = false;
   /** True if a simulated fault has begun or ended since the report was made. */
   #hasSeenFault = false;
   #drawnCondition = '';
@@ -104,20 +106,42 @@ export class DoctorTab implements Tab {
       this.#setResults(undefined);
       this.#hasSeenOutage = this.#outage !== undefined;
       this.#hasSeenFault = false;
-      const { client, model, real } = this.app;
-      const time = new Date();
-      const swarm = await readForReport(client, { signal });
-      // Load the full state, with faults and files, only for a small simulation, because it is slow to load for a large
-      // one.
-      const isSmall = real === undefined && swarm.tasks !== undefined && swarm.tasks.length <= maxExactTasks;
-      const state = isSmall ? await client.lab.state() : undefined;
-      const readLogs = new LogReader(client, signal).readAll;
-      const whole = await trials.run('fullReport', { swarm, state, host: timers, signal, readLogs });
-      const diagnosis = await silenceInWorkspace(whole, swarm, signal);
-      if (!signal.aborted) this.app.connections.showLogged(diagnosis.logged ?? []);
-      return { swarm, diagnosis, time, watch: new ReportWatch(model, swarm, whole.problems) };
+      return this.#examine(signal);
     });
     return this.#report;
+  }
+
+  async #examine(signal: AbortSignal, probed?: ProbeResult): Promise<Results> {
+    const { client, model, real } = this.app;
+    const time = new Date();
+    const read = await this.#read(signal);
+    const swarm = probed ? withListeners(read, probed) : read;
+    // Load the full state, with faults and files, only for a small simulation, because it is slow to load for a large
+    // one.
+    const isSmall = real === undefined && swarm.tasks !== undefined && swarm.tasks.length <= maxExactTasks;
+    const state = isSmall ? await client.lab.state() : undefined;
+    const readLogs = new LogReader(client, signal).readAll;
+    const whole = await trials.run('fullReport', { swarm, state, host: timers, signal, readLogs });
+    const diagnosis = await silenceInWorkspace(whole, swarm, signal);
+    if (!signal.aborted) this.app.connections.showLogged(diagnosis.logged ?? []);
+    return { swarm, diagnosis, time, watch: new ReportWatch(model, swarm, whole.problems) };
+  }
+
+  /** Asks once whether it may reach the nodes through the manager, if the report needs one of them. */
+  async #read(signal: AbortSignal): Promise<ExaminedSwarm> {
+    const read = () => readForReport(this.app.client, { signal, measuresMemory: true });
+    const swarm = await read();
+    if (this.#hasAskedForJump || signal.aborted || !swarm.unseen?.some(({ mayJump }) => mayJump)) return swarm;
+
+    this.#hasAskedForJump = true;
+    return (await askForJump(this.app)) ? read() : swarm;
+  }
+
+  /** The ports that a probe has found decide connections, so the swarm is examined again with them. */
+  async #addProbe(results: Results, signal: AbortSignal): Promise<Results> {
+    const probed = await this.#probe(listOpenServers(results.diagnosis), signal);
+    const examined = probed?.listeners ? await this.#examine(signal, probed) : {};
+    return { ...results, ...examined, probe: probed ?? results.probe };
   }
 
   async #press(id: unknown): Promise<unknown> {
@@ -133,10 +157,7 @@ export class DoctorTab implements Tab {
       case 'what-if':
         return results && this.#runExclusive(async (signal) => ({ ...results, whatIf: await this.#whatIf(signal) }));
       case 'probe':
-        return (
-          results &&
-          this.#runExclusive(async (signal) => ({ ...results, probe: (await this.#probe(signal)) ?? results.probe }))
-        );
+        return results && this.#runExclusive((signal) => this.#addProbe(results, signal));
       case 'copy':
         return (
           results &&
@@ -156,11 +177,12 @@ export class DoctorTab implements Tab {
       profileOf(client),
       real === undefined ? client.lab.state() : undefined,
     ]);
-    return trials.run('whatIf', { cluster, profile, state, host: timers, signal, progress: this.#progress });
+    const known = { ...cluster, nodeVolumes: this.#results?.swarm.nodeVolumes };
+    return trials.run('whatIf', { cluster: known, profile, state, host: timers, signal, progress: this.#progress });
   }
 
   /** Probes a network that the user picks. Returns undefined if the user declines. */
-  async #probe(signal: AbortSignal): Promise<ProbeResult | undefined> {
+  async #probe(servers: readonly string[], signal: AbortSignal): Promise<ProbeResult | undefined> {
     const { client, real } = this.app;
     if (!this.#mayProbe) return undefined;
     const swarm = await readObservation(client, { counts: () => false, signal });
@@ -170,7 +192,7 @@ export class DoctorTab implements Tab {
       { placeHolder: t('Choose the network to test') },
     );
     if (!picked) return undefined;
-    const plan = planProbe(swarm, picked);
+    const plan = planProbe(swarm, { network: picked.network, servers });
     const options = { signal, progress: this.#progress };
     if (real === undefined)
       return trials.run('probeCopy', { ...options, plan, state: await client.lab.state(), host: timers });

@@ -13,7 +13,7 @@ import {
   restartsAfterSuccess,
 } from '../ends';
 import type { Observation } from '../observation';
-import { isJob, stateSince } from '../observation';
+import { byID, isJob, stateSince } from '../observation';
 import { isInterrupted } from './reboots';
 import { hadContainer, hasSpec, isFirstTask, isLive, lastingTime, prunedError, sightingOf } from './tasks';
 
@@ -138,17 +138,30 @@ function outcomeOf(task: Task, duration: number, setting: Setting): Outcome {
   return hasTimedOut && mayRepeat ? 'repeated' : 'crashed';
 }
 
-/** True if the manager shows that the last health check has failed, in this task's container or in a like one. */
+/** True if a node shows that the last health check has failed, in this task's container or in a like one. */
 const showsFailedCheck = (task: Task, { slot, swarm }: Setting): boolean =>
   slot.some(
     (other) => other.Status.State === 'complete' && swarm.failedChecks?.has(other.ID) && hasSpec(other, task.Spec),
   );
 
+/** True if the nodes show that no health check has stopped the tasks like this one that have exited with 0. */
+export function hasPassedChecks(task: Task, { containerEnds, tasks }: Observation): boolean {
+  if (!containerEnds?.size) return false;
+
+  const ends = [...containerEnds].filter(([id]) => {
+    const other = byID(tasks, id);
+    return other?.Status.State === 'complete' && other.ServiceID === task.ServiceID && hasSpec(other, task.Spec);
+  });
+  return ends.length > 0 && ends.every(([, end]) => !end.hasFailedCheck);
+}
+
 /** Judges an exit with 0 after which the swarm starts no further task. */
 function finalExit(task: Task, duration: number, setting: Setting): Outcome {
   const { service } = setting;
   if (isDeclaredOneShot(service)) return 'done';
-  if (outlivedHealthCheck(task, duration) || stateSeen(task, duration, setting) === 'starting') return 'unhealthy';
+
+  const seemsUnhealthy = outlivedHealthCheck(task, duration) || stateSeen(task, duration, setting) === 'starting';
+  if (seemsUnhealthy && !hasPassedChecks(task, setting.swarm)) return 'unhealthy';
   return isServer(service) || setting.earlierUptime(task) > duration ? 'exited' : 'done';
 }
 
@@ -159,10 +172,10 @@ function restartedExit(task: Task, duration: number, setting: Setting): Outcome 
   const fits = fitsPeriodicWork(task, duration, service);
   if (label && fits) return 'repeated';
 
-  const seen = stateSeen(task, duration, setting);
+  const seen = hasPassedChecks(task, setting.swarm) ? 'running' : stateSeen(task, duration, setting);
   const check = healthCheckTimes(task);
   if (seen === 'starting') return 'unhealthy';
-  if (check && outlivedHealthCheck(task, duration)) {
+  if (check && outlivedHealthCheck(task, duration) && !hasPassedChecks(task, setting.swarm)) {
     const pull = isRestart(task, setting) ? 0 : minute;
     const hasPassed = seen === 'running' || duration > check.latest + pull;
     return hasPassed && (hasLimit(task) || !isServer(service)) ? 'repeated' : 'unhealthy';

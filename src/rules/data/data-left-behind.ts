@@ -21,6 +21,7 @@ import type { ServiceView, Slot } from '../../observation/slots';
 import { isLive, nodeMeetsConstraints, serviceViewOf } from '../../observation/slots';
 import type { SwarmProblem } from '../../observation/swarm-problem';
 import { aboutService, hostnameOf, shortList } from '../../observation/swarm-problem';
+import { storedDataOn } from '../../stack/data/node-volumes';
 import type { StoredData } from '../../stack/data/stored-data';
 import { storedDataOf } from '../../stack/data/stored-data';
 import type { Cause } from '../cause';
@@ -39,7 +40,7 @@ export const dataLeftBehind: Cause = {
     title: 'A new task would start without its data',
     what: 'A new task would not, or might not, get the volume or folder that the service has written to. For example, the task moves to another node, or the volume gets another name. This is only a doubt if Swarmscope can’t tell whether the nodes share the storage.',
     details: [
-      'A service that is scaled up from 0 can start on any node, because Docker has forgotten where it ran. That is harm if several nodes can run it, and a doubt if you now constrain it to one.',
+      'A service that is scaled up from 0 can start on any node, because Docker has forgotten where it ran. A plan then asks the nodes which of them has the volume. If that leaves several, it is harm if several nodes can run the service, and a doubt if you now constrain it to one.',
 
       '`doctor` sees a move or another volume only while the old task is still in the history. Before you move the service back, save any data that it has written on the new node.',
     ],
@@ -103,12 +104,18 @@ function findOtherMount(swarm: ExaminedSwarm, service: Service, since: number): 
 function findMoves(swarm: ExaminedSwarm, services: readonly Service[], since: number): SwarmProblem[] {
   return services.flatMap((service): SwarmProblem[] => {
     if (isGlobal(service) || isJob(service)) return [];
-    const stored = storedDataOf(service.Spec.TaskTemplate.ContainerSpec, swarm.volumes).filter(
-      ({ mount, place }) => mount.Source && place !== 'shared',
+    const writers = (tasksByService(swarm).get(service.ID) ?? []).filter(
+      (task) => isLive(task) || hasWrittenData(task),
     );
+    const nodes = new Set(writers.map((task) => nodeNameOf(swarm, task)));
+    if (nodes.size < 2) return [];
+
+    const stored = [...nodes]
+      .flatMap((node) => storedDataOn(node, service.Spec.TaskTemplate.ContainerSpec, swarm))
+      .filter(({ mount, place }) => mount.Source && place !== 'shared');
     const local = stored.filter(({ place }) => place === 'node');
     const isSure = local.length > 0;
-    const volumes = (isSure ? local : stored).map(({ name }) => name);
+    const volumes = [...new Set((isSure ? local : stored).map(({ name }) => name))];
     if (volumes.length === 0) return [];
     const view = serviceViewOf(service, tasksByService(swarm).get(service.ID) ?? [], swarm);
     const moves = view.slots

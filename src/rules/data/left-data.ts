@@ -4,12 +4,13 @@ import type { Mount, Service, ServiceSpec, Task, TaskSpec } from '../../api';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { compareNatural } from '../../formats/natural';
 import { pathsOverlap } from '../../formats/paths';
 import { isPerSlot } from '../../observation/data/mounts';
 import { runsDatabaseServer } from '../../observation/data/servers';
-import { isJob, isRunning, stackOf } from '../../observation/observation';
+import { byID, isJob, isRunning, stackOf } from '../../observation/observation';
 import { isLive } from '../../observation/slots';
-import { hostnameOf } from '../../observation/swarm-problem';
+import { hostnameOf, shortList } from '../../observation/swarm-problem';
 import type { Wording } from '../../problems/judgement';
 import type { Level } from '../../problems/level';
 import type { Problem } from '../../problems/problem';
@@ -19,8 +20,9 @@ import { nodesFor } from '../../stack/change/changed-service';
 import { findMovedService } from '../../stack/change/moved-services';
 import type { ClusterView } from '../../stack/checks';
 import { scopedName, shortName } from '../../stack/convert/namespace';
+import { isNamedVolume, storedDataOn, volumesOn } from '../../stack/data/node-volumes';
 import type { StoredData } from '../../stack/data/stored-data';
-import { storedDataOf, unreplicatedDataOf } from '../../stack/data/stored-data';
+import { unreplicatedDataOf } from '../../stack/data/stored-data';
 import type { ChangeInputs } from '../on-copy';
 import { findBypassingFolder } from './bypassed-mount';
 import type { Holder } from './holders';
@@ -137,7 +139,8 @@ export function findLeftData(
       const separation = tracked.has(data.name) ? undefined : separationOf(service, data, cluster);
       if (!separation) return [];
 
-      const left = leftData(name, data, separation, levelOf(service, data, separation));
+      const known = leftData(name, data, separation, levelOf(service, data, separation));
+      const left = { ...known, fix: known.fix ?? describeUnseen(service, data, separation, cluster) };
       if (separation.kind !== 'moves') return left;
       return { ...left, move: { from: constraintsOf(data.holder.spec), to: constraintsOf(wanted.TaskTemplate) } };
     });
@@ -177,15 +180,20 @@ function leavingHolders(service: Succession, before: Service, tasks: readonly Ta
   return lastHoldersOf(before, tasks, cluster);
 }
 
-function heldData(holders: readonly Holder[], { volumes, imagesText }: KnownSwarm): HeldData[] {
+function heldData(holders: readonly Holder[], cluster: KnownSwarm): HeldData[] {
   const uses = holders.flatMap((holder) =>
-    storedDataOf(holder.spec.ContainerSpec, volumes, imagesText).map((data) => ({ ...data, holder })),
+    storedDataOn(holder.node, holder.spec.ContainerSpec, cluster, cluster.imagesText)
+      .filter(({ mount }) => !(holder.isForgotten && lacksVolume(holder.node, mount, cluster)))
+      .map((data) => ({ ...data, holder })),
   );
   return [...groupBy(uses, ({ name }) => name).values()].map((same) => ({
-    ...same[0]!,
+    ...(same.find(({ place }) => place !== 'shared') ?? same[0]!),
     nodes: [...new Set(same.map(({ holder }) => holder.node))].filter(Boolean).sort(),
   }));
 }
+
+const lacksVolume = (node: string, mount: Mount, cluster: ClusterView): boolean =>
+  isNamedVolume(mount) && (volumesOn(node, cluster)?.every(({ Name }) => Name !== mount.Source) ?? false);
 
 /** True if a spec mounts the same volume or folder. A parent or a part of the folder at another target counts too. */
 export function mountsSource({ TaskTemplate }: Pick<ServiceSpec, 'TaskTemplate'>, { Source, Target }: Mount): boolean {
@@ -216,7 +224,37 @@ function separationOf(service: Succession, data: HeldData, cluster: KnownSwarm):
   const folder = findBypassingFolder(mount, holder.spec.ContainerSpec ?? {}, container, cluster.imagesText);
   if (folder && started.length > 0) return { kind: 'bypassed', nodes, folder };
 
-  return data.place === 'shared' ? undefined : moveOf(service, data, cluster);
+  return data.place === 'shared' ? leaveSharedStorage(service, data, cluster) : moveOf(service, data, cluster);
+}
+
+/** Finds the nodes that may get a new task, and show that their volume of that name isn't on the shared storage. */
+function leaveSharedStorage(
+  { wanted, started }: Succession,
+  data: HeldData,
+  cluster: KnownSwarm,
+): Separation | undefined {
+  if (started.length === 0 || !cluster.nodeVolumes?.size) return undefined;
+
+  const hasOwnVolume = (node: string) =>
+    volumesOn(node, cluster) &&
+    storedDataOn(node, wanted.TaskTemplate.ContainerSpec, cluster, cluster.imagesText).some(
+      ({ name, place }) => name === data.name && place === 'node',
+    );
+  const others = nodesFor(wanted, cluster).map(hostnameOf).filter(hasOwnVolume);
+  return others.length > 0 ? { kind: 'unshared', nodes: data.nodes, others } : undefined;
+}
+
+/** Names the nodes whose volumes would have told more about a separation. */
+function describeUnseen({ before }: Succession, data: HeldData, separation: Separation, cluster: ClusterView) {
+  if (!isNamedVolume(data.mount) || !dependsOnPlace(separation)) return undefined;
+
+  const unseen = (cluster.unseen ?? []).flatMap(({ topic, serviceIDs, nodeID, reason }) => {
+    const node = topic === 'volumes' && serviceIDs.includes(before?.ID ?? '') && byID(cluster.nodes, nodeID);
+    return node && separation.nodes.includes(hostnameOf(node)) ? { name: hostnameOf(node), reason } : [];
+  });
+  const [first] = unseen.sort((a, b) => compareNatural(a.name, b.name));
+  const names = shortList(unseen.map(({ name }) => name));
+  return first && say("Swarmscope didn't see the volumes of {0}. {1}", names, [first.reason]);
 }
 
 /** Compares the nodes that have the data with all nodes that the scheduler may choose, not only the copy's choice. */
@@ -271,7 +309,7 @@ function levelOf({ before }: Succession, data: HeldData, separation: Separation)
 }
 
 function leftData(service: string, data: StoredData, separation: Separation, level: Level): LeftData {
-  const isCertain = level !== 'doubt' && !['may-move', 'forgotten', 'split'].includes(separation.kind);
+  const isCertain = level !== 'doubt' && !['may-move', 'forgotten', 'split', 'unshared'].includes(separation.kind);
   return {
     kind: 'data',
     level,

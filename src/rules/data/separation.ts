@@ -13,6 +13,8 @@ export type Separation = { readonly nodes: readonly string[] } & (
   | { readonly kind: 'exchanged'; readonly next: string }
   /** The service still mounts the data, but its database now uses `folder`. */
   | { readonly kind: 'bypassed'; readonly folder: string }
+  /** The data is on shared storage, but the `others` have a local volume of that name, or would create one. */
+  | { readonly kind: 'unshared'; readonly others: readonly string[] }
   /** Any of the `nodes` may have the data. `choices` counts the nodes that may get the new task. */
   | { readonly kind: 'forgotten'; readonly choices: number }
 );
@@ -89,6 +91,14 @@ function sureMessage(service: string, data: StoredData, separation: Separation):
       return say(
         'The task history no longer shows where {0} ran, so the service may start empty while its {1} stays behind on another node. Look for the data on {2}, and constrain the service to the node that has the data.',
         service,
+        noun,
+        nodes,
+      );
+    case 'unshared':
+      return say(
+        '{0} may start on {1} without its data. Its {2} is on shared storage on {3}, but is a local one there. Put the driver’s options into the mount, and give the volume a new name.',
+        service,
+        shortList(separation.others),
         noun,
         nodes,
       );

@@ -14,7 +14,7 @@ import type { Lookup } from '../names/lookups';
 import { listLookups } from '../names/lookups';
 import type { ProxiedService } from '../routes/proxied-services';
 import { listProxiedServices } from '../routes/proxied-services';
-import { listListeners, toPortSettings } from './listeners';
+import { judgeSockets, listListeners, toPortSettings } from './listeners';
 import { publishedPorts } from './published-ports';
 
 export const connectionRefused: UsualSymptom = {
@@ -143,14 +143,17 @@ function testPort({ holder, port }: LocatedSymptom, swarm: ExaminedSwarm): Verdi
   const server = task && holder.servers.find(({ ID }) => ID === task.ServiceID);
   if (!server) return 'ruled-out';
 
-  const undecided = listListeners(task, swarm);
-  if (port === undefined || holder.servers.length > 1) return { undecided };
+  const step = listListeners(task, swarm);
+  if (port === undefined || holder.servers.length > 1) return step;
+
+  const sockets = judgeSockets(server, port, swarm);
+  if (sockets) return sockets.state === 'closed' ? sockets : 'ruled-out';
 
   const settings = toPortSettings(server);
   const served = isServed(settings, port);
   const known = usualPorts(settings);
-  if (served.answers) return { undecided, odds: known?.includes(port) ? 'unlikely' : undefined };
-  if (!known) return { undecided, odds: 'likely' };
+  if (served.answers) return { ...step, odds: known?.includes(port) ? 'unlikely' : undefined };
+  if (!known) return { ...step, odds: 'likely' };
 
   const { Name } = server.Spec;
   return {

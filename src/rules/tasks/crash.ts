@@ -29,7 +29,7 @@ export function explainCrash(
   if (isHealthyAgain(last, view)) return [];
 
   const status = exitStatusOf(last);
-  const limit = exceededLimitOf(last);
+  const limit = exceededLimitOf(last, view.swarm);
   const symptom = {
     ...words,
     fix: say("Look for the error in the service's logs."),
@@ -37,20 +37,23 @@ export function explainCrash(
     evidence: [...evidence, ...overlapOf(last, view)],
     task: last.ID,
     error: findErrorLine(view.swarm.logs?.get(last.ID) ?? []),
-    ...(limit
-      ? changeFix(
-          view,
-          say('The process was killed, probably at its memory limit of {0}. Raise the limit.', formatSize(limit)),
-          {
-            flags: `--limit-memory ${formatSize(2 * limit)}`,
-            edit: { memoryLimit: 2 * limit },
-            key: 'deploy.resources.limits.memory',
-            value: formatSize(2 * limit),
-          },
-        )
-      : adviceFor(found, status, view)),
+    ...(limit ? raiseLimit(last, limit, view) : adviceFor(found, status, view)),
   };
   return [withRestart(view, symptom)];
+}
+
+export const doubledLimit = (limit: number) => ({
+  flags: `--limit-memory ${formatSize(2 * limit)}`,
+  edit: { memoryLimit: 2 * limit },
+  key: 'deploy.resources.limits.memory',
+  value: formatSize(2 * limit),
+});
+
+function raiseLimit({ ID }: Task, limit: number, view: ServiceView) {
+  const fix = view.swarm.containerEnds?.has(ID)
+    ? say('The kernel killed the process for lack of memory. Raise its limit of {0}.', formatSize(limit))
+    : say('The process was killed, probably at its memory limit of {0}. Raise the limit.', formatSize(limit));
+  return changeFix(view, fix, doubledLimit(limit));
 }
 
 /** Describes tasks that end while a low task history limit hides their exit status. Only a wait sees such tasks. */
@@ -92,7 +95,19 @@ function adviceFor({ last, count }: Failures, status: number, view: ServiceView)
     );
     return !hasError && last.Spec.RestartPolicy?.Condition === 'none' ? restartFix(view, fix) : { fix };
   }
+  const end = swarm.containerEnds?.get(last.ID);
+  if (end?.isOutOfMemory)
+    return {
+      fix: say(
+        'The kernel killed the process, because {0} ran out of memory. Give its services memory limits, or add memory.',
+        node,
+      ),
+    };
   if (hasError) return { fix: say('Correct the error that the log shows.'), command };
+  if (status === 137 && end)
+    return {
+      fix: say('The process was killed, but {0} reports no lack of memory. Find out who has sent the signal.', node),
+    };
   if (status === 137) return { fix: say('The process was killed. Check whether {0} ran out of memory.', node) };
   if (last.Spec.LogDriver?.Name === 'none')
     return { fix: say('The service discards its output (log driver "none"). Choose another driver to see the error.') };

@@ -5,25 +5,26 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { formatSize } from '../../formats/size';
 import { healthCheckTimes, isLabelledOneShot, isServer, oneShotLabel } from '../../observation/ends';
+import { hasPassedChecks } from '../../observation/history/outcome';
 import type { Observation } from '../../observation/observation';
 import type { ServiceView } from '../../observation/slots';
 import { exceededLimitOf, showsError, taskEvidence } from './failures';
-import { quoteOutput } from './quote';
+import { cleanLogLine, quoteOutput } from './quote';
 
 export const healthCommandOf = ({ Status }: Task): string =>
   `docker inspect --format '{{json .State.Health}}' ${Status.ContainerStatus?.ContainerID?.slice(0, 12) || 'CONTAINER'}`;
 
-export function healthCheckEvidence(task: Task, { failedChecks }: Observation): Message[] {
+export function healthCheckEvidence(task: Task, swarm: Observation): Message[] {
   const { ID, Spec } = task;
   const test = withoutCredentials(Spec).ContainerSpec?.Healthcheck?.Test?.slice(1).join(' ');
   const check = test ? say('Health check: {0}', test) : say('The health check comes from the image.');
 
-  const output = failedChecks?.get(ID);
+  const output = swarm.failedChecks?.get(ID);
   if (output === undefined) return [check];
   return [
     check,
     output
-      ? say('Output of the health check: {0}', quoteOutput(output, healthCommandOf(task)))
+      ? say('Output of the health check: {0}', quoteOutput(cleanLogLine(output, task, swarm), healthCommandOf(task)))
       : say('The health check failed without output.'),
   ];
 }
@@ -39,9 +40,13 @@ export function ranBeforeEvidence(task: Task, { service, history }: ServiceView)
   ];
 }
 
-export function limitEvidence(task: Task | undefined): Message[] {
-  const limit = task && exceededLimitOf(task);
-  return limit ? [say('The process was killed, probably at its memory limit of {0}.', formatSize(limit))] : [];
+export function limitEvidence(task: Task | undefined, swarm: Observation): Message[] {
+  const limit = task && exceededLimitOf(task, swarm);
+  if (!limit) return [];
+
+  return swarm.containerEnds?.has(task.ID)
+    ? [say('The kernel killed the process for lack of memory. Its limit is {0}.', formatSize(limit))]
+    : [say('The process was killed, probably at its memory limit of {0}.', formatSize(limit))];
 }
 
 /** Explains why a task of an update ended. */
@@ -53,11 +58,13 @@ export function whyEnded(task: Task, view: ServiceView): Message[] {
   if (history.runOf(task).outcome !== 'unhealthy' && !hasFailedCheck)
     return isClean && !healthCheckTimes(task)
       ? [
-          say("The task exited with code 0: its command ended, or its image's health check failed."),
+          hasPassedChecks(task, swarm)
+            ? say('The task exited with code 0, because its command ended.')
+            : say("The task exited with code 0: its command ended, or its image's health check failed."),
           ...evidence,
           ...ranBeforeEvidence(task, view),
         ]
-      : [...evidence, ...limitEvidence(task)];
+      : [...evidence, ...limitEvidence(task, swarm)];
   return [
     isClean && !hasFailedCheck
       ? say(

@@ -26,7 +26,7 @@ it.each([
   ['shutdown', 'task: non-zero exit (137)', undefined],
 ])('a task in the state %s with %j has exceeded the memory limit %s', (State, Err, limit) => {
   const task = { Status: { State, Err }, Spec: { Resources: { Limits: { MemoryBytes: 64 } } } } as Task;
-  expect(exceededLimitOf(task)).toBe(limit);
+  expect(exceededLimitOf(task, {})).toBe(limit);
 });
 
 it.each([

@@ -7,7 +7,7 @@ import {
   restartDelayOf,
   taskLifetime,
 } from '../../observation/ends';
-import { suggestsRepeats } from '../../observation/history/outcome';
+import { hasPassedChecks, suggestsRepeats } from '../../observation/history/outcome';
 import type { ServiceView } from '../../observation/slots';
 import { unclearEndsOf } from '../../observation/slots';
 import type { Cause } from '../cause';
@@ -23,7 +23,7 @@ export const exitLoop: Cause = {
     what: 'The tasks of a service exit with code 0, and the swarm keeps replacing them. Either the command finishes, or the image’s own health check stops the container. The report says so if the tasks might be doing periodic work.',
     details: [
       'A service’s spec doesn’t show the image’s own `HEALTHCHECK`, and a server often exits with 0 when Docker stops it. If a task stayed in the state "starting" until it exited, `doctor` therefore usually reports `unhealthy`. If an earlier version of the service kept running, or the service publishes a port, the code is `exit-loop` or `tasks-missing`.',
-      'A task looks periodic if its restart delay is above five seconds, if it runs for at least ten seconds, or if its command has a time limit. Such a task is no problem if it exited by itself. `doctor` assumes so if it has seen the task running, if the task exited at once or at its time limit, or if the restart delay is at least a minute. Otherwise the report says that the cause is unclear.',
+      'A task looks periodic if its restart delay is above five seconds, if it runs for at least ten seconds, or if its command has a time limit. Such a task is no problem if it exited by itself. `doctor` assumes so if it has seen the task running, if the task exited at once or at its time limit, or if the restart delay is at least a minute. Otherwise it asks the task’s node, and says that the cause is unclear if it can’t reach that node.',
       'Use the label `swarmscope.one-shot=true` if the work normally ends before the image’s health check first passes.',
     ],
     sample:
@@ -49,10 +49,12 @@ function findExits(view: ServiceView): Symptom[] {
   const isDown = runsNowhere && isLabelledOneShot(view.service) === false;
   return [
     {
-      message: say(
-        "{0} keeps exiting with 0: either its command finishes, or the image's health check fails and Docker stops the task.",
-        view.name,
-      ),
+      message: hasPassedChecks(last, view.swarm)
+        ? say('{0} keeps exiting with 0, because its command finishes.', view.name)
+        : say(
+            "{0} keeps exiting with 0: either its command finishes, or the image's health check fails and Docker stops the task.",
+            view.name,
+          ),
       level: isDown || taskLifetime(last) < minute ? 'failure' : 'warning',
       reason: exitsWith(0, found),
       evidence: [...evidence, ...ranBeforeEvidence(last, view)],

@@ -73,11 +73,14 @@ const exitInError = /exit \((-?\d+)\)/;
 export const exitStatusOf = ({ Status }: Task): number =>
   Number(exitInError.exec(Status.Err ?? '')?.[1] ?? Status.ContainerStatus?.ExitCode);
 
-/** Returns the memory limit of a task that was killed, unless the engine killed it for its health check. */
-export function exceededLimitOf(task: Task): number | undefined {
-  const isKilled =
-    exitStatusOf(task) === 137 && task.Status.State === 'failed' && !task.Status.Err?.includes('unhealthy');
-  return isKilled ? task.Spec.Resources?.Limits?.MemoryBytes : undefined;
+/** True if a task's process was killed, unless the engine did that for its health check. */
+export const isKilled = (task: Task): boolean =>
+  exitStatusOf(task) === 137 && task.Status.State === 'failed' && !task.Status.Err?.includes('unhealthy');
+
+/** Returns the memory limit of a task that was killed, unless its node shows that it had enough memory. */
+export function exceededLimitOf(task: Task, { containerEnds }: Pick<Observation, 'containerEnds'>): number | undefined {
+  const mayLackMemory = isKilled(task) && containerEnds?.get(task.ID)?.isOutOfMemory !== false;
+  return mayLackMemory ? task.Spec.Resources?.Limits?.MemoryBytes : undefined;
 }
 
 /** Returns the short reason for a service that exits repeatedly. */

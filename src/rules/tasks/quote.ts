@@ -64,7 +64,7 @@ export function quoteLogLine(line: string, task: Task, swarm: Observation, isCon
 }
 
 /** Hides credentials, queries, personal data, and each address that may be a visitor's. */
-function cleanLogLine(line: string, task: Task, swarm: Observation): string {
+export function cleanLogLine(line: string, task: Task, swarm: Observation): string {
   const text = shownOutput(extractMessages(line), taskCredentialContext(task, swarm)).replace(query, '');
   const servers = listUnreachedServers(text);
   const isServer = (address: string) =>

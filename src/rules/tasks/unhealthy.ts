@@ -2,8 +2,9 @@ import type { Task } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { isLabelledOneShot, isServer, oneShotLabel, restartsAfterSuccess } from '../../observation/ends';
-import { outlivedHealthCheck } from '../../observation/history/outcome';
+import { hasPassedChecks, outlivedHealthCheck } from '../../observation/history/outcome';
 import { localhostAdvice } from '../../observation/localhost';
+import type { Observation } from '../../observation/observation';
 import { isJob } from '../../observation/observation';
 import type { ServiceView } from '../../observation/slots';
 import { unclearEndsOf } from '../../observation/slots';
@@ -27,7 +28,7 @@ export const failingHealthCheck: Cause = {
     title: 'A health check fails',
     what: 'The engine stops a container when its health check fails several times in a row. The service’s name resolves only to healthy tasks.',
     details: [
-      '`doctor` can read the output of a health check only if the container runs on the manager that it asks. If that output shows that the check’s command doesn’t exist, `doctor --wait` fails without waiting for the retries.',
+      '`doctor` can read the output of a health check only if it can reach the task’s node. If that output shows that the check’s command doesn’t exist, `doctor --wait` fails without waiting for the retries.',
     ],
     sample: 'The health check of shop_web fails, so the engine stops its tasks.',
     fix: 'Read the output of the health check with `docker inspect CONTAINER` on the task’s node. Correct the check, or raise its `start_period` if the application starts slowly.',
@@ -44,8 +45,10 @@ const failsCheck = (name: string): Message =>
 const readOutput = say(
   "Read the health check's output on the task's node. Correct the check, or give it a longer start period.",
 );
+const correctCheck = say('Correct the health check or what it reports, or give it a longer start period.');
 
-export const healthCheckFix = (task: Task): Message => localhostAdvice(task) ?? readOutput;
+export const healthCheckFix = (task: Task, { failedChecks }: Observation): Message =>
+  localhostAdvice(task) ?? (failedChecks?.has(task.ID) ? correctCheck : readOutput);
 
 const labelHint = say("If the service's tasks are meant to exit, give it the label {0}=true.", oneShotLabel);
 
@@ -94,8 +97,8 @@ function findFailedChecks(view: ServiceView): Symptom[] {
         ...(isInferred && !isServer(view.service) ? [labelHint] : []),
       ],
       task: last.ID,
-      fix: healthCheckFix(last),
-      command: healthCommandOf(last),
+      fix: healthCheckFix(last, view.swarm),
+      command: view.swarm.failedChecks?.has(last.ID) ? undefined : healthCommandOf(last),
     }),
   ];
 }
@@ -103,7 +106,7 @@ function findFailedChecks(view: ServiceView): Symptom[] {
 /** Captures the program with which a check begins, if many images lack it. */
 const oftenMissing = /^CMD(?:-SHELL)? (curl|wget) /;
 
-/** No route of the API has the output of a check on another node, so a missing program is only a guess there. */
+/** A missing program is only a guess, for a node that wasn't seen. */
 function suspectProgram({ ID, Spec }: Task, { swarm }: ServiceView): Message[] {
   const program = oftenMissing.exec(Spec.ContainerSpec?.Healthcheck?.Test?.join(' ') ?? '')?.[1];
   if (!program || swarm.failedChecks?.has(ID)) return [];
@@ -123,7 +126,11 @@ function stoppedForGood({ service, history, slots, swarm }: ServiceView) {
     .map(({ current }) => history.runOf(current));
   const failed = ends.find(({ outcome }) => outcome === 'unhealthy');
   const run =
-    failed ?? ends.find(({ task, outcome, duration }) => outcome === 'done' && outlivedHealthCheck(task, duration));
+    failed ??
+    ends.find(
+      ({ task, outcome, duration }) =>
+        outcome === 'done' && outlivedHealthCheck(task, duration) && !hasPassedChecks(task, swarm),
+    );
   if (!run) return undefined;
 
   return {
@@ -143,7 +150,7 @@ function findShownChecks(view: ServiceView): Symptom[] {
   return [
     {
       message: failsCheck(name),
-      fix: readOutput,
+      fix: correctCheck,
       level: ends.length > 1 ? 'failure' : 'warning',
       reason: say('unhealthy'),
       evidence: [...healthCheckEvidence(last, swarm), ...taskEvidence(last, swarm)],

@@ -53,7 +53,7 @@ function findRollback(view: ServiceView): Symptom[] {
       task: failed?.Status.State === 'rejected' ? undefined : failed?.ID,
       fix:
         failed && history.runOf(failed).outcome === 'unhealthy'
-          ? healthCheckFix(failed)
+          ? healthCheckFix(failed, view.swarm)
           : say('Find out why the update failed before you deploy it again.'),
     },
   ];

@@ -60,7 +60,14 @@ function findPause(view: ServiceView, earlier: readonly ServiceProblem[]): Sympt
   const failed = tasks.find(({ ID }) => Message.includes(ID));
   let why = failed ? whyEnded(failed, view) : [];
   if (symptom)
-    why = [symptom.message, ...symptom.evidence, ...limitEvidence(tasks.find(({ ID }) => ID === symptom.task))];
+    why = [
+      symptom.message,
+      ...symptom.evidence,
+      ...limitEvidence(
+        tasks.find(({ ID }) => ID === symptom.task),
+        view.swarm,
+      ),
+    ];
 
   const isPartial = slots.some(({ current }) => !hasSpec(current, service.Spec.TaskTemplate));
   return [

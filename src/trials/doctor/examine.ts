@@ -9,6 +9,8 @@ import { probeLabel } from '../../observation/probed';
 import type { ExaminedSwarm } from '../../rules/in-swarm';
 import type { TriedConnection } from '../connections/connection';
 import { withLogEvidence } from '../connections/logs/evidence';
+import { findUnprovenPort } from '../connections/logs/listeners';
+import { LoggedSwarm } from '../connections/logs/logged-swarm';
 import type { Deployment } from '../connections/logs/repeats';
 import { isStandIn, withoutLocalConnections, withStandIns } from '../connections/manager/stand-ins';
 import { hasRouteLabels, readsRouteLabels } from '../connections/roles';
@@ -59,7 +61,9 @@ export async function connectionsIn({ readLogs, deployment, ...options }: Examin
       searched,
       deployment,
     });
-    return testLoggedCauses(evidence, logs, swarm);
+    const logged = new LoggedSwarm(swarm);
+    const servers = all.filter(concerns).flatMap((one) => findUnprovenPort(one, logged)?.server ?? []);
+    return { ...testLoggedCauses(evidence, logs, swarm), servers: [...new Set(servers)] };
   } catch (error) {
     options.signal?.throwIfAborted();
     const why = shownText((error as Error).message);

@@ -1,3 +1,4 @@
+import { simulatedEngines } from '../../client/engines/simulated-engines';
 import type { ProbeOptions, ProbePlan, ProbeResult } from '../../diagnosis/probe/probe';
 import { probe } from '../../diagnosis/probe/probe';
 import type { TrialOptions } from '../copy/trial-cluster';
@@ -12,7 +13,9 @@ export async function probeCopy({
 }: ProbeOptions & Pick<TrialOptions, 'host' | 'state'> & { readonly plan: ProbePlan }): Promise<ProbeResult> {
   const trial = await TrialCluster.open({ host, state });
   try {
-    return await probe(trial.client, plan, { ...options, pause: (milliseconds) => trial.pass(milliseconds) });
+    const { client } = trial;
+    client.engines = simulatedEngines(client, (machine) => trial.clientOf(machine));
+    return await probe(client, plan, { ...options, pause: (milliseconds) => trial.pass(milliseconds) });
   } finally {
     await trial.close();
   }

@@ -7,7 +7,7 @@ import { runReportRules } from '../../diagnosis/run-rules';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { orInEditor, say } from '../../formats/message';
-import { attachmentsOf, byID, stackOf } from '../../observation/observation';
+import { byID, stackOf } from '../../observation/observation';
 import { probeLabel } from '../../observation/probed';
 import type { Unchecked } from '../../observation/swarm-problem';
 import { shortList, standingLimit, theSwarm, verbatim } from '../../observation/swarm-problem';
@@ -37,6 +37,7 @@ import { findEdgeProxies, readDeclaredWaits } from './report-scope';
 import { describeCertificates } from './sites';
 import type { LoggedCauses } from './tested-causes';
 import { withTestedCauses } from './tested-causes';
+import { allTopics, describeUnseenNodes, isNearTo, urgentTopics } from './unseen-nodes';
 import type { PowerLoss, WhatIf } from './what-if';
 
 /** A problem with its parts, each of which a comment in a stack file can silence. */
@@ -61,6 +62,8 @@ export interface Examination extends Diagnosis {
   readonly logged?: readonly TriedConnection[];
   /** The share of good answers, for each route and each asked address. */
   readonly requests?: readonly Message[] | undefined;
+  /** The names of the servers whose ports a connection needs, and the copy doesn't know. */
+  readonly servers?: readonly string[] | undefined;
   readonly wait?: WaitEnd;
   readonly whatIf?: readonly PowerLoss[];
   readonly probe?: Matrix;
@@ -84,6 +87,7 @@ export interface WaitEnd {
 export interface Connections extends Partial<LogEvidence> {
   readonly tried: readonly TriedConnection[];
   readonly failure?: Message;
+  readonly servers?: Examination['servers'];
   /** The tested causes, by the key of a connection or by the ID of a task that repeats an error. */
   readonly causes?: ReadonlyMap<string, LoggedCauses>;
 }
@@ -112,7 +116,7 @@ export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Conn
     throw new Error(`the swarm has no stack ${stack}${stacks && `. It has ${stacks}`}`);
   }
   const diagnosis = diagnose(swarm, stackServiceFilter(stack));
-  const unchecked = [...diagnosis.unchecked, ...listOpenQuestions(swarm, stack, connections)];
+  const unchecked = [...diagnosis.unchecked, ...listOpenQuestions(swarm, stack, connections, [], allTopics)];
   let specProblems: Problem[] = [];
   let awaitedBy: ReportScope['awaitedBy'];
   try {
@@ -165,6 +169,7 @@ export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Conn
     examined,
     lacksConnections: failure !== undefined,
     logged: tried.filter((one) => quotes?.has(connectionKey(one))),
+    servers: connections.servers,
     requests: visits.length > 0 ? visits : undefined,
   };
 }
@@ -175,10 +180,13 @@ export function listOpenQuestions(
   stack: string | undefined,
   { tried, failure, unread = [] }: Connections,
   asked: readonly Site[] = [],
+  topics = urgentTopics,
 ): Unchecked[] {
+  const services = swarm.services?.filter(stackServiceFilter(stack) ?? (() => true)) ?? [];
   return [
     ...(failure ? [failure] : uncheckedConnections(tried)),
-    ...unreadOnManager(swarm, swarm.services?.filter(stackServiceFilter(stack) ?? (() => true)) ?? []),
+    ...describeUnseenNodes(swarm, services, topics),
+    ...unreadOnManager(swarm, services),
     ...unread,
     ...describeCertificates(tried.filter(isSite), asked),
   ];
@@ -188,10 +196,11 @@ export function listOpenQuestions(
 function unreadOnManager({ onManager, services: all }: ExaminedSwarm, services: readonly Service[]): Message[] {
   if (!onManager?.unread.length) return [];
 
-  const networks = new Set(services.flatMap(attachmentsOf).map(({ Target }) => Target));
-  const isNear = (proxy: Service | undefined) =>
-    !proxy || services.includes(proxy) || attachmentsOf(proxy).some(({ Target }) => networks.has(Target));
-  return onManager.unread.filter(({ owner }) => isNear(byID(all, owner))).map(({ why }) => why);
+  const isNear = isNearTo(services);
+  return onManager.unread.flatMap(({ owner, why }) => {
+    const proxy = byID(all, owner);
+    return !proxy || isNear(proxy) ? why : [];
+  });
 }
 
 /** Marks the silenced problems for the judge. Without the one that has ended a wait, nothing would show that the others are well. */
@@ -260,6 +269,19 @@ export const withWhatIf = (report: Examination, { losses, unchecked }: WhatIf): 
   ...report,
   whatIf: losses,
   unchecked: replaced(report, powerLoss, unchecked),
+});
+
+/** Returns the names of the servers whose ports would decide something in a report. */
+export const listOpenServers = ({ servers = [], problems }: Examination): string[] => [
+  ...servers,
+  ...problems.flatMap(({ suspects = [] }) => suspects.flatMap(({ server }) => server ?? [])),
+];
+
+/** Adds what a probe has found inside the servers. A report about the result judges their ports by it. */
+export const withListeners = (swarm: ExaminedSwarm, { listeners, unseen = [] }: ProbeResult): ExaminedSwarm => ({
+  ...swarm,
+  listeners,
+  unseen: [...(swarm.unseen ?? []), ...unseen],
 });
 
 export const withProbe = (report: Examination, probed: ProbeResult): Examination => ({

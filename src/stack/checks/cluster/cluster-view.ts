@@ -1,5 +1,6 @@
 import type { Config, NetworkResource, Node, Secret, Service, Task } from '../../../api';
 import type { VolumeSummary } from '../../../client/engine-client';
+import type { UnseenNode } from '../../../observation/observation';
 import type { ImageRecord } from '../../../simulation/daemon/images/records';
 import type { ManagerFacts } from './manager-facts';
 
@@ -31,6 +32,9 @@ export interface ClusterView {
   readonly time?: string;
   /** The volumes of the queried manager. */
   readonly volumes?: readonly VolumeSummary[];
+  /** The volumes of the nodes that were asked and have answered, by node ID. No snapshot has them. */
+  readonly nodeVolumes?: ReadonlyMap<string, readonly VolumeSummary[]> | undefined;
+  readonly unseen?: readonly UnseenNode[] | undefined;
   readonly manager?: ManagerView;
   /** Only a trial reads these facts. */
   readonly onManager?: ManagerFacts | undefined;

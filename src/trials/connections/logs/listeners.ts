@@ -1,6 +1,7 @@
-// Confirms or contradicts a connection's port with the server's own "listening on" lines.
+// Confirms or contradicts a connection's port with the server's sockets, or else with its "listening on" lines.
 import type { Task } from '../../../api';
 import { say } from '../../../formats/message';
+import { judgeSockets } from '../../../rules/ports/listeners';
 import { loopbackOnly } from '../../../rules/ports/loopback-only';
 import { otherPort } from '../../../rules/ports/other-port';
 import { portNotServed } from '../../../rules/ports/port-not-served';
@@ -40,6 +41,9 @@ export function confirmPort({
 
 export function judgePort(connection: TriedConnection, logged: LoggedSwarm): LogVerdict | undefined {
   const target = findUnprovenPort(connection, logged);
+  const ofSockets = target && judgeBySockets(connection, target, logged);
+  if (ofSockets) return ofSockets.verdict;
+
   const [log] = target ? logged.logsOf(target.server) : [];
   if (!target || !log) return undefined;
 
@@ -80,6 +84,21 @@ export function judgePort(connection: TriedConnection, logged: LoggedSwarm): Log
   );
   const fix = say('Use port {0}, or let {1} listen on {2}.', main.port, server, port);
   return { outcome: fails(portNotServed.code, cause, fix, { service: server, port }) };
+}
+
+function judgeBySockets(
+  connection: TriedConnection,
+  { server, port }: { readonly server: string; readonly port: number },
+  logged: LoggedSwarm,
+): { readonly verdict: LogVerdict | undefined } | undefined {
+  const service = logged.service(server);
+  const sockets = service && judgeSockets(service, port, logged.swarm);
+  if (!sockets) return undefined;
+  if (sockets.state === 'open') return { verdict: confirmPort(connection) };
+
+  const { code } = sockets.state === 'loopback' ? loopbackOnly : portNotServed;
+  const outcome = fails(code, sockets.confirmed, sockets.fix, { service: server, port });
+  return { verdict: { outcome, detail: say('The probe has listed the sockets of a running task.') } };
 }
 
 function namesPort({ Spec }: Task, port: number): boolean {

@@ -1,17 +1,20 @@
-// Reads what only the manager's own engine shows: its plain containers, its proxies' mounted files, and its peers.
+// Reads what only an engine itself shows: the manager's plain containers and peers, and the proxies' mounted files.
 
-import type { Config, Service } from '../../../api';
+import { uniqBy } from 'es-toolkit/array';
+import type { Config, Service, Task } from '../../../api';
 import type { EngineClient } from '../../../client/engine-client';
 import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
 import { decodeUtf8File } from '../../../formats/text';
-import { isRunning } from '../../../observation/observation';
+import { NodeReader } from '../../../observation/node-reader';
+import { isRunning, stackOf } from '../../../observation/observation';
 import { forEachConcurrently } from '../../../observation/requests';
 import { shortList } from '../../../observation/swarm-problem';
 import { fromBase64 } from '../../../simulation/runtime/base64';
 import type { ClusterView } from '../../../stack/checks';
 import type { ManagerFacts, PlainContainer, ProxyFiles } from '../../../stack/checks/cluster/manager-facts';
+import { nodesForPlan, readNodeVolumes } from '../../../stack/data/node-volumes';
 import { readCluster } from '../../../stack/snapshot/read-swarm';
 import { filesAt } from './archive';
 import { budgetOf, reasonOf } from './budget';
@@ -29,6 +32,7 @@ interface RunningProxy extends ProxyContainer {
   readonly name: string;
   /** The ID of its container on the manager, if it has one there. */
   readonly container: string | undefined;
+  readonly tasks: readonly Task[];
 }
 
 /** Sends only GET requests. What fails is listed in `unread`. `nodeID` is the queried manager. */
@@ -37,6 +41,7 @@ export async function readManagerFacts(
   cluster: ClusterView & Pick<ManagerFacts, 'cutOffNodes'>,
   nodeID: string,
   signal?: AbortSignal,
+  reader = new NodeReader(client, { nodes: cluster.nodes, manager: nodeID, signal }),
 ): Promise<ManagerFacts> {
   const budget = budgetOf(timeouts, signal);
   const plain = await readPlainContainers(client, cluster.networks ?? [], budget);
@@ -46,14 +51,10 @@ export async function readManagerFacts(
   const withFiles = proxies.filter(hasMountedSettings);
   await forEachConcurrently(withFiles, async (proxy) => {
     const { container } = proxy;
-    if (!container) return results.set(proxy, say('none of its tasks runs on this manager'));
-
-    try {
-      const read = await readProxyFiles(proxy, (path) => budget.run((stop) => filesAt(client, container, path, stop)));
-      return results.set(proxy, read.files.size > 0 ? read : say('the engine showed no such file'));
-    } catch (error) {
-      return results.set(proxy, reasonOf(error as Error));
-    }
+    const result = container
+      ? await readFiles(proxy, (path) => budget.run((stop) => filesAt(client, container, path, stop)))
+      : await readOnOtherNode(proxy, reader);
+    if (result) results.set(proxy, result);
   });
   const cutOffNodes = cluster.cutOffNodes ?? (await readCutOffNodes(client, cluster, budget).catch(() => []));
   signal?.throwIfAborted();
@@ -61,7 +62,9 @@ export async function readManagerFacts(
   const proxyFiles: ProxyFiles[] = [];
   const unread = [...plain.unread];
   for (const proxy of withFiles) {
-    const result = results.get(proxy)!;
+    const result = results.get(proxy);
+    if (!result) continue;
+
     const { owner, name } = proxy;
     if (!('files' in result)) {
       unread.push({ owner, why: say("The mounted files of the proxy {0} weren't read: {1}", name, [result]) });
@@ -79,17 +82,56 @@ export async function readManagerFacts(
   return { nodeID, containers: plain.containers, proxyFiles, cutOffNodes, unread };
 }
 
-/** Reads a swarm with the facts of its manager, for a plan. */
-export async function readClusterForTrial(client: EngineClient): Promise<Awaited<ReturnType<typeof readCluster>>> {
+async function readFiles(
+  proxy: RunningProxy,
+  fetch: Parameters<typeof readProxyFiles>[1],
+): Promise<ReadFiles | Message> {
+  try {
+    const read = await readProxyFiles(proxy, fetch);
+    return read.files.size > 0 ? read : say('the engine showed no such file');
+  } catch (error) {
+    return reasonOf(error as Error);
+  }
+}
+
+/** Reads from the first node that answers. Without one, the last node counts as unseen. */
+async function readOnOtherNode(proxy: RunningProxy, reader: NodeReader): Promise<ReadFiles | Message | undefined> {
+  const tasks = uniqBy(proxy.tasks, ({ NodeID }) => NodeID);
+  const end = performance.now() + timeouts.total;
+
+  for (const task of tasks) {
+    const isLast = task === tasks.at(-1) || performance.now() > end;
+    const container = task.Status.ContainerStatus?.ContainerID ?? '';
+    const question = isLast ? ({ topic: 'files', serviceIDs: [proxy.owner] } as const) : undefined;
+    const read = await reader.ask(task.NodeID, question, (engine, signal) =>
+      readFiles(proxy, (path) => filesAt(engine, container, path, signal)),
+    );
+    if (read || isLast) return read;
+  }
+  return undefined;
+}
+
+/** Reads a swarm with the facts of its nodes, for a plan. `stacks` limits the services whose volumes are looked for. */
+export async function readClusterForTrial(
+  client: EngineClient,
+  stacks?: readonly (string | undefined)[],
+): Promise<Awaited<ReturnType<typeof readCluster>>> {
   const cluster = await readCluster(client);
-  return cluster.manager
-    ? { ...cluster, onManager: await readManagerFacts(client, cluster, cluster.manager.nodeID) }
-    : cluster;
+  const manager = cluster.manager?.nodeID;
+  if (manager === undefined) return cluster;
+
+  const reader = new NodeReader(client, { nodes: cluster.nodes, manager });
+  const planned = cluster.services.filter((service) => stacks?.includes(stackOf(service)) ?? true);
+  const [onManager, nodeVolumes] = await Promise.all([
+    readManagerFacts(client, cluster, manager, undefined, reader),
+    readNodeVolumes(reader, planned, cluster, nodesForPlan),
+  ]);
+  return { ...cluster, onManager, nodeVolumes, unseen: reader.unseen };
 }
 
 function proxyInContainer({ id, name, isRunning, settings }: PlainContainer): RunningProxy[] {
   if (!isRunning || !settings) return [];
-  return [{ owner: id, name, container: id, spec: settings.spec, configs: new Map() }];
+  return [{ owner: id, name, container: id, tasks: [], spec: settings.spec, configs: new Map() }];
 }
 
 function proxiesInServices({ services = [], tasks = [], configs = [] }: ClusterView, nodeID: string): RunningProxy[] {
@@ -102,7 +144,16 @@ function proxiesInServices({ services = [], tasks = [], configs = [] }: ClusterV
     if (!own || !spec?.Mounts?.length || !proxyFamilyOf(spec.Image)) return [];
 
     const container = own.find(({ NodeID }) => NodeID === nodeID)?.Status.ContainerStatus?.ContainerID;
-    return [{ owner: service.ID, name: service.Spec.Name, container, spec, configs: configTextsOf(service, byName) }];
+    return [
+      {
+        owner: service.ID,
+        name: service.Spec.Name,
+        container,
+        tasks: own,
+        spec,
+        configs: configTextsOf(service, byName),
+      },
+    ];
   });
 }
 

@@ -17,6 +17,7 @@ export interface Suspect {
   readonly code: string;
   readonly step: Message;
   readonly probe?: ProbeQuestion | undefined;
+  readonly server?: string | undefined;
 }
 
 /** Plain data, because it crosses threads. It has a confirmed cause, or the suspects with the likeliest first. */
@@ -47,7 +48,7 @@ export function testCauses(symptom: ConnectionSymptom, client: Service, swarm: E
 
   const suspects = open
     .sort((a, b) => rankOf(a) - rankOf(b))
-    .map(({ code, undecided, probe }) => ({ code, step: undecided, probe }));
+    .map(({ code, undecided, probe, server }) => ({ code, step: undecided, probe, server }));
   if (isGuess) return { suspects, guessed: located.target };
   return { suspects, nextStep: suspects.length === 0 ? suggestNextStep(located) : undefined };
 }
