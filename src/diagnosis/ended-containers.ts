@@ -1,12 +1,12 @@
 // Asks a task's node why its container has ended, or doesn't get healthy.
 
 import type { ContainerInspect, Task } from '../api';
-import { isRefusal } from '../client/transport';
 import { credentialContextOf, shownOutput } from '../formats/credentials';
 import { taskCredentialContext } from '../observation/known';
 import type { NodeReader } from '../observation/node-reader';
 import type { ContainerEnd, Observation } from '../observation/observation';
 import { tasksByService } from '../observation/observation';
+import { unlessGone } from '../observation/requests';
 import { errorLine, isKilled } from '../rules/tasks/failures';
 import { sameSpec } from '../simulation/swarm/orchestrator/spec-equality';
 
@@ -43,10 +43,7 @@ async function inspect(reader: NodeReader, task: Task | undefined, isOwn: boolea
 
   const topic = isKilled(task) ? 'kill' : 'health';
   return reader.ask(task.NodeID, isOwn ? { topic, serviceIDs: [task.ServiceID ?? ''] } : undefined, (engine) =>
-    engine.containers.inspect(id).catch((error: unknown) => {
-      if (isRefusal(error) && error.status === 404) return undefined;
-      throw error;
-    }),
+    unlessGone(engine.containers.inspect(id)),
   );
 }
 

@@ -2,19 +2,13 @@
 
 import type { Service, Task } from '../api';
 import type { EngineClient } from '../client/engine-client';
-import { refusalOf } from '../client/transport';
 import { groupBy } from '../formats/collections';
 import type { NodeReader } from '../observation/node-reader';
 import type { Observation } from '../observation/observation';
 import { isRunning, runsNow, tasksByService } from '../observation/observation';
-import { forEachConcurrently } from '../observation/requests';
+import { forEachConcurrently, unlessGone } from '../observation/requests';
 
 const mostTasksOfService = 10;
-
-interface MemoryStats {
-  readonly usage?: number;
-  readonly stats?: Readonly<Record<string, number>>;
-}
 
 /** Returns the bytes that each task needs, by its ID. Of a large service, it measures the oldest tasks. */
 export async function readMemoryUse(
@@ -51,14 +45,11 @@ export async function readMemoryUse(
 }
 
 /** Leaves out the cache of files, which the kernel frees before it kills a process. */
-async function measure({ transport }: EngineClient, { Status }: Task, signal: AbortSignal) {
-  const id = encodeURIComponent(Status.ContainerStatus?.ContainerID ?? '');
-  const request = { method: 'GET', path: `/containers/${id}/stats?stream=false&one-shot=true`, signal } as const;
-  const { status, body } = await transport.request(request);
-  if (status === 404) return undefined;
-  if (status >= 400) throw refusalOf(request, status, body);
+async function measure({ containers }: EngineClient, { Status }: Task, signal: AbortSignal) {
+  const id = Status.ContainerStatus?.ContainerID ?? '';
+  const sample = await unlessGone(containers.stats(id, { isOneShot: true, signal }));
 
-  const { usage, stats = {} } = (body as { readonly memory_stats?: MemoryStats } | undefined)?.memory_stats ?? {};
+  const { usage, stats = {} } = sample?.memory_stats ?? {};
   // The totals are those of cgroup v1.
   const countOf = (name: string) => stats[`total_${name}`] ?? stats[name] ?? 0;
   return usage === undefined ? undefined : usage - countOf('inactive_file') - countOf('active_file');

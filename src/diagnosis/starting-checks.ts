@@ -34,6 +34,7 @@ export class StartingChecks {
     const reader = new NodeReader(this.client, {
       nodes: swarm.nodes,
       manager: swarm.self?.NodeID,
+      isBackground: true,
       timeout: times.answer,
     });
     await forEachConcurrently(due.slice(0, maxConcurrency), async (task) => {

@@ -19,7 +19,11 @@ it('asks all nodes at once, waits for a silent one only once, and keeps each rea
   });
   const client = { engines: { engineOf } } as unknown as EngineClient;
   const askAll = (reader: NodeReader) =>
-    Promise.all(names.map((id) => reader.ask(id, question, async () => (id === 'refuses' ? Promise.reject(new Error('403')) : id))));
+    Promise.all(
+      names.map((id) =>
+        reader.ask(id, question, async () => (id === 'refuses' ? Promise.reject(new Error('403')) : id)),
+      ),
+    );
   const expected = ['manager', 'sound', undefined, undefined, undefined, undefined];
 
   const reader = new NodeReader(client, { nodes, manager: 'manager' });

@@ -3,7 +3,7 @@
 import type { Node } from '../api';
 import { messageOf } from '../api/errors';
 import type { EngineClient } from '../client/engine-client';
-import type { UnreachedNode } from '../client/engines/node-engines';
+import type { ReachOptions, UnreachedNode } from '../client/engines/node-engines';
 import { nodeLabel } from '../client/engines/node-engines';
 import { shownText } from '../formats/credentials';
 import { say } from '../formats/message';
@@ -14,7 +14,7 @@ import { NoAnswer, withTimeout } from './requests';
 /** The milliseconds in which a node has to connect and to answer one question. */
 const usualTimeout = 8_000;
 
-interface ReaderOptions {
+interface ReaderOptions extends ReachOptions {
   readonly nodes: readonly Node[] | undefined;
   /** The ID of the node that the client itself talks to. */
   readonly manager: string | undefined;
@@ -59,13 +59,13 @@ export class NodeReader {
     node: Node,
     read: (engine: EngineClient, signal: AbortSignal) => Promise<T>,
   ): Promise<{ readonly answer: T } | UnreachedNode> {
-    const { manager, signal, timeout = usualTimeout } = this.options;
+    const { manager, signal, isBackground = false, timeout = usualTimeout } = this.options;
     const { client } = this;
     const name = nodeLabel(node);
     if (isDown(node)) return { reason: say('The node {0} is down.', name) };
 
     async function connectAndRead(stop: AbortSignal) {
-      const engine = node.ID === manager ? { client } : await client.engines?.engineOf(node);
+      const engine = node.ID === manager ? { client } : await client.engines?.engineOf(node, { isBackground });
       stop.throwIfAborted();
       if (!engine) return { reason: say('This connection leads only to the manager.') };
       return engine.client ? { answer: await read(engine.client, stop) } : engine;

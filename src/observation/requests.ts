@@ -1,3 +1,5 @@
+import { isRefusal } from '../client/transport';
+
 export class NoAnswer extends Error {
   constructor(readonly seconds: number) {
     super(`no answer within ${seconds} s`);
@@ -24,6 +26,10 @@ export async function withTimeout<T>(
     stop?.removeEventListener('abort', cancel);
   }
 }
+
+/** Returns undefined if the engine no longer has the object. */
+export const unlessGone = <T>(request: Promise<T>): Promise<T | undefined> =>
+  request.catch((error: unknown) => (isRefusal(error) && error.status === 404 ? undefined : Promise.reject(error)));
 
 export const maxConcurrency = 6;
 

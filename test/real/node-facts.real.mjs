@@ -5,6 +5,7 @@ import esbuild from 'esbuild';
 import { root } from '../../scripts/lib.mjs';
 import { until } from '../ui/until.mjs';
 import { run } from './lib/machine.mjs';
+import { addNodeContexts } from './lib/ssh.mjs';
 
 /** Does what *Ask from Everywhere* does, and prints the answers by the nodes' names. */
 const lookupProgram = `import { lookUpInTasks } from './src/diagnosis/probe/ask';
@@ -21,7 +22,11 @@ const dropGossip = `for chain in INPUT OUTPUT; do for protocol in tcp udp; do fo
   iptables -A $chain -p $protocol --$end 7946 -j DROP
 done; done; done`;
 
-const on = (node, more) => ({ endpoint_mode: 'dnsrr', placement: { constraints: [`node.hostname==${node}`] }, ...more });
+const on = (node, more) => ({
+  endpoint_mode: 'dnsrr',
+  placement: { constraints: [`node.hostname==${node}`] },
+  ...more,
+});
 const limit = { resources: { limits: { memory: '32M' } } };
 const common = { image: 'acme/web:1', stop_grace_period: '1s' };
 
@@ -29,11 +34,16 @@ const services = {
   web: { ...common, deploy: { mode: 'global', endpoint_mode: 'dnsrr' } },
   sick: { ...common, healthcheck: { test: 'cat /ready', interval: '1s', retries: 2 }, deploy: on('swarm-2') },
   greedy: { ...common, command: 'tail /dev/zero', deploy: on('swarm-2', limit) },
-  full: { ...common, command: ['sh', '-c', 'dd if=/dev/zero of=/dev/shm/a bs=1M count=29; exec sleep 9999'], deploy: on('swarm-2', limit) },
+  full: {
+    ...common,
+    command: ['sh', '-c', 'dd if=/dev/zero of=/dev/shm/a bs=1M count=29; exec sleep 9999'],
+    deploy: on('swarm-2', limit),
+  },
   caller: { ...common, environment: { API_URL: 'http://api:8080', WEB_URL: 'http://web:80' }, deploy: on('swarm-1') },
   api: { ...common, image: 'acme/bare:1', deploy: on('swarm-2') },
 };
-const store = (deploy) => JSON.stringify({ services: { db: { ...common, volumes: ['data:/data'], deploy } }, volumes: { data: {} } });
+const store = (deploy) =>
+  JSON.stringify({ services: { db: { ...common, volumes: ['data:/data'], deploy } }, volumes: { data: {} } });
 
 /** Builds an image that has a server on port 3000, and no tool. */
 async function buildBareImage(node) {
@@ -64,12 +74,14 @@ export default async function test(swarm, step) {
     await swarm.deploy('shop', JSON.stringify({ services }));
     await swarm.deploy('store', store(on('swarm-2')));
 
-    const out = await awaitReport(/didn't see swarm-2, so the report lacks the health checks of shop_sick.*docker context create/);
+    const out = await awaitReport(
+      /didn't see swarm-2, so the report lacks the health checks of shop_sick.*docker context create/,
+    );
     assert.doesNotMatch(out, /Output of the health check/);
   });
 
   await step('doctor finds a health check’s output and the memory on a worker', async () => {
-    for (const { name, host } of [second, third]) await swarm.docker('context', 'create', name, '--docker', `host=${host}`);
+    await addNodeContexts(swarm, (node) => node.host);
 
     const out = await awaitReport(/^(?=.*Output of the health check: cat: .*\/ready)(?=.*kernel killed the process)/s);
     assert.match(out, /shop_full uses 9\d% of its memory limit of 32M/);
@@ -82,7 +94,8 @@ export default async function test(swarm, step) {
     await swarm.deploy('store', store({ endpoint_mode: 'dnsrr', replicas: 0 }));
     await until(async () => (await swarm.docker('service', 'ps', '--quiet', 'store_db')) === '', 'no task');
 
-    const plan = async (node) => (await swarm.swarmscope('plan', '-c', swarm.write('next.yml', store(on(node))), 'store')).out;
+    const plan = async (node) =>
+      (await swarm.swarmscope('plan', '-c', swarm.write('next.yml', store(on(node))), 'store')).out;
     assert.match(await plan('swarm-3'), /moves away from swarm-2/);
     assert.doesNotMatch(await plan('swarm-2'), /data-left-behind/);
   });
@@ -100,7 +113,11 @@ export default async function test(swarm, step) {
   });
 
   await step('the probe finds the port of a server without tools', async () => {
-    const out = await awaitReport(/shop_api refuses connections on port 8080\. It listens on 3000\./, '--probe', '--yes');
+    const out = await awaitReport(
+      /shop_api refuses connections on port 8080\. It listens on 3000\./,
+      '--probe',
+      '--yes',
+    );
     assert.doesNotMatch(out, /shop_web refuses/);
   });
 

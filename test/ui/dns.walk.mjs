@@ -332,6 +332,9 @@ async function queryRealSwarm(workbench, step) {
           .waitFor();
         assert.equal((await docker.listServices()).length, 1, 'the job is removed');
         await workbench.shot('real');
+        await frame.locator('#ask-everywhere').click();
+        await frame.locator('#everywhere caption', { hasText: 'Real answers from' }).waitFor();
+        await workbench.shot('real-everywhere');
         await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
         await frame.locator('#summary', { hasText: 'the virtual IP of web' }).waitFor();
       } finally {

@@ -26,7 +26,11 @@ async function askFrom(Image: string, Command?: string[]) {
   const [task] = await swarm.client.tasks.list({ service: ['client'] });
   const pause = (milliseconds: number) => swarm.pass(milliseconds / 1_000);
   const ask = async (name: string, type?: string, engines = reached) =>
-    (await whileTimePasses(lookUpInTasks(swarm.client, engines, [{ task: task!.ID, name, type }], { pause }), { pause }))[0];
+    (
+      await whileTimePasses(lookUpInTasks(swarm.client, engines, [{ task: task!.ID, name, type }], { pause }), {
+        pause,
+      })
+    )[0];
   return { swarm, sent, ask };
 }
 

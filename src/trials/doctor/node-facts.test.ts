@@ -42,9 +42,24 @@ const checked = (command: string) => ({ Healthcheck: { Test: ['CMD-SHELL', comma
 
 describe('a task on a worker', () => {
   it.each<[string, ServiceOptions, RegExp, RegExp]>([
-    ['fails its check', { container: checked('cat /ready') }, /Read the health check's output/, /Output of the health check: cat: .*ready/],
-    ['exceeds its limit', { script: 'tail /dev/zero', task: limited }, /probably at its memory limit/, /kernel killed the process for lack of memory/],
-    ['is killed for another reason', { script: 'sleep 1; exit 137', task: limited }, /probably at its memory limit/, /swarm-2 reports no lack of memory/],
+    [
+      'fails its check',
+      { container: checked('cat /ready') },
+      /Read the health check's output/,
+      /Output of the health check: cat: .*ready/,
+    ],
+    [
+      'exceeds its limit',
+      { script: 'tail /dev/zero', task: limited },
+      /probably at its memory limit/,
+      /kernel killed the process for lack of memory/,
+    ],
+    [
+      'is killed for another reason',
+      { script: 'sleep 1; exit 137', task: limited },
+      /probably at its memory limit/,
+      /swarm-2 reports no lack of memory/,
+    ],
     ['finishes by itself', { script: 'sleep 1' }, /either its command finishes, or/, /because its command finishes/],
   ])('that %s gets a fact in place of a guess', async (_, options, guess, fact) => {
     const swarm = await testSwarm();
@@ -75,7 +90,9 @@ describe('a task on a worker', () => {
     const shown = reportOf(read);
     expect(textOf(shown)).toContain('Ada Quince');
     expect(textOf(shown)).not.toMatch(/ada@|203\.0/);
-    expect(JSON.stringify([withoutPrivateData(shown, read), await readSnapshot(swarm.client, true)])).not.toContain('Quince');
+    expect(JSON.stringify([withoutPrivateData(shown, read), await readSnapshot(swarm.client, true)])).not.toContain(
+      'Quince',
+    );
   });
 
   it.each([
@@ -107,7 +124,11 @@ it('a proxy’s mounted settings are read on its worker, and stay out of a snaps
   const Mounts: Mount[] = [{ Type: 'volume', Source: 'routes', Target: '/etc/nginx/conf.d' }];
   const settings = 'server { listen 80; location / { proxy_set_header X-Note quince; proxy_pass http://web:81; } }';
   await swarm.create('web', { network: 'edge' });
-  await swarm.create('writer', { on: 'swarm-2', container: { Mounts }, script: `echo '${settings}' > /etc/nginx/conf.d/a.conf; sleep 999` });
+  await swarm.create('writer', {
+    on: 'swarm-2',
+    container: { Mounts },
+    script: `echo '${settings}' > /etc/nginx/conf.d/a.conf; sleep 999`,
+  });
   await swarm.pass(30);
   await swarm.client.services.remove('writer');
   await swarm.create('gate', { on: 'swarm-2', network: 'edge', container: { Mounts } });
@@ -115,7 +136,9 @@ it('a proxy’s mounted settings are read on its worker, and stay out of a snaps
 
   const blind = await examine(swarm, await readForReport(swarm.client));
   expect(textOf(blind)).not.toContain('port 81');
-  expect(unseenIn(blind)).toEqual([expect.stringContaining('see swarm-2, so the report lacks the mounted files of gate.')]);
+  expect(unseenIn(blind)).toEqual([
+    expect.stringContaining('see swarm-2, so the report lacks the mounted files of gate.'),
+  ]);
 
   reachForReads(swarm);
   const seeing = await examine(swarm, await readForReport(swarm.client));
@@ -138,15 +161,22 @@ it('a probe finds the ports on which servers listen', async () => {
   const read = await readForReport(swarm.client);
   const plan = planProbe(read, { servers: Object.keys(servers) });
   const probed = await probeCopy({ plan, host, state: await swarm.client.lab.state() });
-  expect([...(probed.listeners?.values() ?? [])].flat().map(({ port }) => port).sort()).toEqual([3000, 8080, 8081]);
+  expect(
+    [...(probed.listeners?.values() ?? [])]
+      .flat()
+      .map(({ port }) => port)
+      .sort(),
+  ).toEqual([3000, 8080, 8081]);
 
   // The simulation's netstat shows no loopback address.
   const { ID } = await swarm.client.services.inspect('local');
   const listeners = new Map(probed.listeners).set(ID, [{ port: 8080, isLoopback: true, isUdp: false }]);
 
   // The copy knows nothing about the program of a private image.
-  const unknown: ExaminedSwarm = JSON.parse(JSON.stringify({ services: read.services, tasks: read.tasks }), (key, value) =>
-    value?.Image?.startsWith('busybox') && key === 'ContainerSpec' ? { Image: 'acme/server:1' } : value,
+  const unknown: ExaminedSwarm = JSON.parse(
+    JSON.stringify({ services: read.services, tasks: read.tasks }),
+    (key, value) =>
+      value?.Image?.startsWith('busybox') && key === 'ContainerSpec' ? { Image: 'acme/server:1' } : value,
   );
   const before = await examine(swarm, { ...read, ...unknown });
   expect(textOf(before)).toBe('');
@@ -161,13 +191,20 @@ it('a probe finds the ports on which servers listen', async () => {
 describe('the volumes of the nodes', () => {
   const nfs = { type: 'nfs', o: 'addr=192.0.2.9', device: ':/data' };
   const load = (deploy: object, data = {}) => {
-    const db = { image: 'postgres:17', environment: { POSTGRES_PASSWORD: 'x' }, volumes: ['data:/var/lib/postgresql/data'], deploy };
+    const db = {
+      image: 'postgres:17',
+      environment: { POSTGRES_PASSWORD: 'x' },
+      volumes: ['data:/var/lib/postgresql/data'],
+      deploy,
+    };
     const text = JSON.stringify({ services: { db }, volumes: { data } });
     return loadStack({ files: [{ name: 's.yml', text }], folder: '/s', env: {} });
   };
   const on = (node: string) => ({ placement: { constraints: [`node.hostname==${node}`] } });
   const createVolume = (swarm: TestSwarm, node: string, DriverOpts: object) =>
-    swarm.clientOf(node).transport.request({ method: 'POST', path: '/volumes/create', body: { Name: 'data', DriverOpts } });
+    swarm
+      .clientOf(node)
+      .transport.request({ method: 'POST', path: '/volumes/create', body: { Name: 'data', DriverOpts } });
 
   async function deploy(swarm: TestSwarm, loaded: ReturnType<typeof load>) {
     await deployStack(swarm.client, loaded.config, { stack: 's' }, { read, out() {}, err() {} });
@@ -175,10 +212,14 @@ describe('the volumes of the nodes', () => {
   }
   const read = async () => new Uint8Array();
   async function leftBy({ client }: TestSwarm, loaded: ReturnType<typeof load>) {
-    const { problems } = await planStack({ stack: 's', loaded, cluster: await readClusterForTrial(client, ['s']), host, read });
-    return problems
-      .filter(({ code }) => code === 'data-left-behind')
-      .map(({ level, message, fix }) => `${level}: ${english(message)} ${fix ? english(fix) : ''}`);
+    const { leftData } = await planStack({
+      stack: 's',
+      loaded,
+      cluster: await readClusterForTrial(client, ['s']),
+      host,
+      read,
+    });
+    return leftData.map(({ level, message, fix = '' }) => `${level}: ${message} ${fix}`);
   }
 
   it('show a plan where the data of a service without tasks is', async () => {
@@ -191,10 +232,14 @@ describe('the volumes of the nodes', () => {
     expect([...asked]).toEqual([]);
 
     expect(await leftBy(swarm, load(on('swarm-2')))).toEqual([]);
-    expect(await leftBy(swarm, load(on('swarm-3')))).toEqual([expect.stringMatching(/^harm: .* moves away from swarm-2, but/)]);
+    expect(await leftBy(swarm, load(on('swarm-3')))).toEqual([
+      expect.stringMatching(/^harm: .* moves away from swarm-2, but/),
+    ]);
 
     swarm.client.engines = undefined;
-    expect(await leftBy(swarm, load(on('swarm-2')))).toEqual([expect.stringMatching(/^doubt: .*didn't see the volumes of swarm-2, swarm-3/)]);
+    expect(await leftBy(swarm, load(on('swarm-2')))).toEqual([
+      expect.stringMatching(/^doubt: .*didn't see the volumes of swarm-2, swarm-3/),
+    ]);
   });
 
   it('show a plan and a report which nodes share an external volume', async () => {
@@ -208,11 +253,15 @@ describe('the volumes of the nodes', () => {
     reachForReads(swarm);
     expect(textOf(await report(swarm))).toBe('');
     expect(await leftBy(swarm, load(on('swarm-1'), external))).toEqual([]);
-    expect(await leftBy(swarm, load(on('swarm-3'), external))).toEqual([expect.stringMatching(/^harm: s_db may start on swarm-3 without its data/)]);
+    expect(await leftBy(swarm, load(on('swarm-3'), external))).toEqual([
+      expect.stringMatching(/^harm: s_db may start on swarm-3 without its data/),
+    ]);
 
     await deploy(swarm, load(on('swarm-3'), external));
     const moved = textOf(await report(swarm));
-    expect(moved).toContain('s_db uses a local volume on swarm-3, although the volume data is on a file server on swarm-1, swarm-2.');
+    expect(moved).toContain(
+      's_db uses a local volume on swarm-3, although the volume data is on a file server on swarm-1, swarm-2.',
+    );
     expect(moved).toContain('has moved from swarm-2 to swarm-3');
   });
 });

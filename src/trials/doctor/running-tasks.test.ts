@@ -97,7 +97,7 @@ it('names the memory limit behind a paused update', async () => {
 it.each([
   ['swarm-1', /Output of the health check: no database/],
   ['swarm-2', /^(?!.*Output of)failure unhealthy/],
-])("shows a health check's output only for the manager's container: %s", async (on, text) => {
+])("shows a health check's output only on a node that it reaches: %s", async (on, text) => {
   const swarm = await testSwarm();
   const Healthcheck = { Test: ['CMD-SHELL', 'echo no $WHAT; exit 1'], Interval: 2e9, Retries: 2 };
   await swarm.create('app', { on, container: { Healthcheck, Env: ['WHAT=database'] } });

@@ -97,7 +97,9 @@ it('Ask from Everywhere names a lookup that didn’t run, and doesn’t show the
   job.mockImplementationOnce(async (questions) => questions.map(() => new Error('no such image')));
   const { rows, causes } = (await panel.press('everywhere', 'web')).everywhere!;
   expect(rows).toEqual([]);
-  expect(causes).toEqual([{ text: expect.stringMatching(/^The lookup didn’t run in client on swarm-.*: no such image$/) }]);
+  expect(causes).toEqual([
+    { text: expect.stringMatching(/^The lookup didn’t run in client on swarm-.*: no such image$/) },
+  ]);
 });
 
 it('the DNS panel runs no job on a read-only swarm, and clears its history when the swarm changes', async () => {

@@ -128,11 +128,11 @@ server { listen 80; resolver 127.0.0.11; set $to http://shop_web:81; location / 
     expect([...boundProxyFiles(cluster, [{ stack: 'gate' }]).keys()]).toEqual(['/opt/sites']);
   });
 
-  it('is not checked on another node', async () => {
+  it('is not checked on a node that can’t be reached', async () => {
     const { client } = await swarmAfter(deploy('shop', shop()), site, nginx('swarm-2'));
     expect(await reportOn(client)).toEqual({
       found: [],
-      unchecked: expect.stringContaining('none of its tasks runs on this manager'),
+      unchecked: expect.stringContaining("didn't see swarm-2, so the report lacks the mounted files of front"),
     });
   });
 });

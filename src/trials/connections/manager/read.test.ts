@@ -124,7 +124,7 @@ describe("a proxy's files", () => {
 
   it.each([
     ['running', 'manager', [missing]],
-    ['running', 'worker', [expect.stringContaining('none of its tasks runs on this manager')]],
+    ['running', 'worker', []],
     ['failed', 'manager', []],
   ])('are asked for only if its task runs here: %s on the %s', async (state, node, unread) => {
     const proxy = serviceOf('front', { Image: 'caddy:2', Mounts: [bind('/etc/caddy')] });

@@ -41,7 +41,7 @@ export async function readManagerFacts(
   cluster: ClusterView & Pick<ManagerFacts, 'cutOffNodes'>,
   nodeID: string,
   signal?: AbortSignal,
-  reader = new NodeReader(client, { nodes: cluster.nodes, manager: nodeID, signal }),
+  reader = new NodeReader(client, { nodes: cluster.nodes, manager: nodeID, signal, isBackground: true }),
 ): Promise<ManagerFacts> {
   const budget = budgetOf(timeouts, signal);
   const plain = await readPlainContainers(client, cluster.networks ?? [], budget);
