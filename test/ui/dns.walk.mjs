@@ -332,9 +332,20 @@ async function queryRealSwarm(workbench, step) {
           .waitFor();
         assert.equal((await docker.listServices()).length, 1, 'the job is removed');
         await workbench.shot('real');
+
+        const post = (path, options) =>
+          new Promise((resolve) => docker.modem.dial({ path, method: 'POST', options, statusCodes: {} }, resolve));
+        const [{ NodeID }] = await docker.listTasks();
+        const node = (await docker.getNode(NodeID).inspect()).Description.Hostname;
+        await post('/lab/faults', { kind: 'cut', node, plane: 'gossip' });
+        await post('/lab/clock/step', { milliseconds: 120_000 });
+        await frame.locator('#name').fill('tasks.api');
         await frame.locator('#ask-everywhere').click();
         await frame.locator('#everywhere caption', { hasText: 'Real answers from' }).waitFor();
+        await frame.locator('#everywhere', { hasText: `The DNS answer on ${node} differs` }).waitFor();
         await workbench.shot('real-everywhere');
+        await workbench.themeOfShots('light');
+        await workbench.shot('real-everywhere-light');
         await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
         await frame.locator('#summary', { hasText: 'the virtual IP of web' }).waitFor();
       } finally {

@@ -40,7 +40,7 @@ export const dataLeftBehind: Cause = {
     title: 'A new task would start without its data',
     what: 'A new task would not, or might not, get the volume or folder that the service has written to. For example, the task moves to another node, or the volume gets another name. This is only a doubt if Swarmscope can’t tell whether the nodes share the storage.',
     details: [
-      'A service that is scaled up from 0 can start on any node, because Docker has forgotten where it ran. A plan then asks the nodes which of them has the volume. If that leaves several, it is harm if several nodes can run the service, and a doubt if you now constrain it to one.',
+      'A service that is scaled up from 0 can start on any node, because Docker has forgotten where it ran. A plan then asks the nodes which of them has the volume, as it does for a stack that was removed. If that leaves several, it is harm if several nodes can run the service, and a doubt if you now constrain it to one.',
 
       '`doctor` sees a move or another volume only while the old task is still in the history. Before you move the service back, save any data that it has written on the new node.',
     ],

@@ -20,7 +20,7 @@ import { nodesFor } from '../../stack/change/changed-service';
 import { findMovedService } from '../../stack/change/moved-services';
 import type { ClusterView } from '../../stack/checks';
 import { scopedName, shortName } from '../../stack/convert/namespace';
-import { isNamedVolume, storedDataOn, volumesOn } from '../../stack/data/node-volumes';
+import { isNamedVolume, isPlainStackVolume, storedDataOn, volumesOn } from '../../stack/data/node-volumes';
 import type { StoredData } from '../../stack/data/stored-data';
 import { unreplicatedDataOf } from '../../stack/data/stored-data';
 import type { ChangeInputs } from '../on-copy';
@@ -135,6 +135,7 @@ export function findLeftData(
     const held = before
       ? heldData(leavingHolders(service, before, tasksOf(before), cluster), cluster)
       : [...ofFormer.filter(({ mount }) => mountsSource(wanted, mount)), ...heldInOtherStack(wanted)];
+    if (!before && held.length === 0) held.push(...findOrphanedData(wanted, cluster));
     const own = held.flatMap((data) => {
       const separation = tracked.has(data.name) ? undefined : separationOf(service, data, cluster);
       if (!separation) return [];
@@ -190,6 +191,22 @@ function heldData(holders: readonly Holder[], cluster: KnownSwarm): HeldData[] {
     ...(same.find(({ place }) => place !== 'shared') ?? same[0]!),
     nodes: [...new Set(same.map(({ holder }) => holder.node))].filter(Boolean).sort(),
   }));
+}
+
+/** Finds a volume that a removed stack has left on one node. Every node that may get the new task has to show its own. */
+function findOrphanedData(wanted: ServiceSpec, cluster: KnownSwarm): HeldData[] {
+  if (!cluster.nodeVolumes?.size) return [];
+  if (nodesFor(wanted, cluster).some(({ ID }) => !cluster.nodeVolumes?.has(ID))) return [];
+
+  const isOrphan = ({ mount }: HeldData) =>
+    isNamedVolume(mount) && !cluster.services?.some(({ Spec }) => mountsSource(Spec, mount));
+  const declared = wanted.TaskTemplate.ContainerSpec?.Mounts?.filter(isPlainStackVolume) ?? [];
+  const seen = (cluster.nodes ?? []).filter(({ ID }) => cluster.nodeVolumes?.has(ID));
+  const holders = seen.map((node) => ({ spec: wanted.TaskTemplate, node: hostnameOf(node), isForgotten: true }));
+
+  return heldData(holders, cluster).filter(
+    (data) => data.nodes.length === 1 && isOrphan(data) && declared.some(({ Source }) => Source === data.name),
+  );
 }
 
 const lacksVolume = (node: string, mount: Mount, cluster: ClusterView): boolean =>

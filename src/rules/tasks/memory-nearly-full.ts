@@ -21,7 +21,7 @@ export const memoryNearlyFull: Cause = {
       '`doctor` asks the task’s node for one measurement. It doesn’t count the cache of files, which the kernel can free, so `docker stats` may show more.',
     ],
     sample: 'shop_web uses 95% of its memory limit of 256M.',
-    fix: 'Raise the limit, or let the program use less memory.',
+    fix: 'Raise the limit, or let the process use less memory.',
     manual: 'doctor.md#look-at-the-nodes',
   },
   inReport: (swarm, { services }) => (swarm.memoryUse ? services.flatMap((one) => findFullTasks(one, swarm)) : []),
@@ -40,7 +40,7 @@ function findFullTasks(service: Service, swarm: ExaminedSwarm): Sign[] {
   if (!fullest) return [];
 
   const { limit, percent } = fullest;
-  const fix = say('Raise the limit, or let the program use less memory. At the limit, the kernel kills it.');
+  const fix = say('Raise the limit, or let the process use less memory. At the limit, the kernel kills it.');
   return [
     {
       level: 'warning',

@@ -46,7 +46,7 @@ export function storedDataOn(
 }
 
 /** A stack labels the volumes that it declares. Without a driver or options, each node has its own. */
-function isPlainStackVolume({ VolumeOptions: { Labels, DriverConfig } = {} }: Mount): boolean {
+export function isPlainStackVolume({ VolumeOptions: { Labels, DriverConfig } = {} }: Mount): boolean {
   const hasOptions = Object.keys(DriverConfig?.Options ?? {}).length > 0;
   return Labels !== undefined && !hasOptions && (DriverConfig?.Name || 'local') === 'local';
 }
@@ -74,22 +74,27 @@ export const nodesForReport: ChooseNodes = (service, tasks, { volumes = [], mana
   return open.length > 0 && used.size > 1 ? [...used] : [];
 };
 
-/** Lists the volumes of the chosen nodes, all at once. */
+/** Lists the volumes of the chosen nodes, all at once. With `asksAll`, it asks the others too, but doesn't miss them. */
 export async function readNodeVolumes(
   reader: NodeReader,
   services: readonly Service[],
   cluster: ClusterView,
   choose: ChooseNodes,
+  asksAll = false,
 ): Promise<NonNullable<ClusterView['nodeVolumes']>> {
   const tasks = groupBy((cluster.tasks ?? []).filter(hasRun), ({ ServiceID }) => ServiceID);
   const questions = services.flatMap((service) =>
     choose(service, tasks.get(service.ID) ?? [], cluster).map((nodeID) => ({ nodeID, serviceID: service.ID })),
   );
 
+  const byNode = groupBy(questions, ({ nodeID }) => nodeID);
+  const asked = asksAll ? (cluster.nodes ?? []).map(({ ID }) => ID) : [...byNode.keys()];
+
   const found = new Map<string, readonly VolumeSummary[]>();
   await Promise.all(
-    [...groupBy(questions, ({ nodeID }) => nodeID)].map(async ([nodeID, own]) => {
-      const question = { topic: 'volumes', serviceIDs: own.map(({ serviceID }) => serviceID) } as const;
+    asked.map(async (nodeID) => {
+      const serviceIDs = byNode.get(nodeID)?.map(({ serviceID }) => serviceID);
+      const question = serviceIDs && ({ topic: 'volumes', serviceIDs } as const);
       const volumes = await reader.ask(nodeID, question, (engine) => engine.volumes.list());
       if (volumes) found.set(nodeID, volumes);
     }),

@@ -228,7 +228,7 @@ describe('the volumes of the nodes', () => {
     const asked = reachForReads(swarm);
     await readClusterForTrial(swarm.client, ['s']);
     await deploy(swarm, load({ replicas: 0 }));
-    await readClusterForTrial(swarm.client, ['other']);
+    await readClusterForTrial(swarm.client, []);
     expect([...asked]).toEqual([]);
 
     expect(await leftBy(swarm, load(on('swarm-2')))).toEqual([]);
@@ -240,6 +240,19 @@ describe('the volumes of the nodes', () => {
     expect(await leftBy(swarm, load(on('swarm-2')))).toEqual([
       expect.stringMatching(/^doubt: .*didn't see the volumes of swarm-2, swarm-3/),
     ]);
+  });
+
+  it('show a plan the data that a removed stack has left', async () => {
+    const swarm = await testSwarm();
+    reachForReads(swarm);
+    expect(await leftBy(swarm, load(on('swarm-3')))).toEqual([]);
+
+    await deploy(swarm, load(on('swarm-2')));
+    await swarm.client.services.remove('s_db');
+    await swarm.pass(30);
+    expect(await leftBy(swarm, load(on('swarm-2')))).toEqual([]);
+    expect(await leftBy(swarm, load(on('swarm-3')))).toEqual([expect.stringMatching(/^harm: .* from swarm-2, but/)]);
+    expect(await leftBy(swarm, load({}))).toEqual([expect.stringMatching(/^harm: .* stays behind on swarm-2/)]);
   });
 
   it('show a plan and a report which nodes share an external volume', async () => {

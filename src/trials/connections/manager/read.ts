@@ -122,9 +122,11 @@ export async function readClusterForTrial(
 
   const reader = new NodeReader(client, { nodes: cluster.nodes, manager });
   const planned = cluster.services.filter((service) => stacks?.includes(stackOf(service)) ?? true);
+  // A stack that doesn't run may have left volumes anywhere.
+  const hasNewStack = stacks?.some((stack) => !planned.some((service) => stackOf(service) === stack));
   const [onManager, nodeVolumes] = await Promise.all([
     readManagerFacts(client, cluster, manager, undefined, reader),
-    readNodeVolumes(reader, planned, cluster, nodesForPlan),
+    readNodeVolumes(reader, planned, cluster, nodesForPlan, hasNewStack),
   ]);
   return { ...cluster, onManager, nodeVolumes, unseen: reader.unseen };
 }
