@@ -1,6 +1,8 @@
 // Uses the DNS panel: keyboard, completion, history, bulk queries, small windows and all themes.
 import assert from 'node:assert/strict';
 import { Resolver } from 'node:dns/promises';
+import { once } from 'node:events';
+import http from 'node:http';
 import path from 'node:path';
 import Docker from 'dockerode';
 import { connect, serve } from './real-engine.mjs';
@@ -333,12 +335,16 @@ async function queryRealSwarm(workbench, step) {
         assert.equal((await docker.listServices()).length, 1, 'the job is removed');
         await workbench.shot('real');
 
-        const post = (path, options) =>
-          new Promise((resolve) => docker.modem.dial({ path, method: 'POST', options, statusCodes: {} }, resolve));
+        const send = async (path, body, method = 'POST') => {
+          const request = http.request({ socketPath, path, method, headers: { 'content-type': 'application/json' } });
+          const [answer] = await once(request.end(JSON.stringify(body)), 'response');
+          assert.ok(answer.statusCode < 400, (await answer.toArray()).join(''));
+        };
         const [{ NodeID }] = await docker.listTasks();
         const node = (await docker.getNode(NodeID).inspect()).Description.Hostname;
-        await post('/lab/faults', { kind: 'cut', node, plane: 'gossip' });
-        await post('/lab/clock/step', { milliseconds: 120_000 });
+        await send('/lab/faults', { kind: 'cut', node, plane: 'gossip' });
+        await send('/lab/clock/step', { milliseconds: 120_000 });
+        await send('/lab/clock', { paused: false }, 'PATCH');
         await frame.locator('#name').fill('tasks.api');
         await frame.locator('#ask-everywhere').click();
         await frame.locator('#everywhere caption', { hasText: 'Real answers from' }).waitFor();
