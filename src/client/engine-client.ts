@@ -23,6 +23,7 @@ import type {
   SystemVersion,
   Task,
 } from '../api';
+import type { NodeEngines } from './engines/node-engines';
 import type { Filters } from './filters';
 import { queryString } from './filters';
 import { jsonLines } from './json-lines';
@@ -74,6 +75,8 @@ const part = encodeURIComponent;
 export class EngineClient {
   /** The `/lab` routes; only a simulation has them (`lab.available()`). */
   readonly lab: LabClient;
+  /** The engines of the swarm's other nodes. Whoever opens the connection sets them. */
+  engines: NodeEngines | undefined;
 
   constructor(readonly transport: Transport) {
     this.lab = new LabClient((request) => this.#call(request), transport);

@@ -47,6 +47,7 @@ async function connect<T>(
   const version = process.env.DOCKER_API_VERSION;
   const swarm = new EngineClient(restrict(await realTransport(manager.host, manager.tls, { version })));
   const engines = new RealEngines({ swarm, manager, restrict, mayJump: () => place['via-manager'] === true });
+  swarm.engines = engines;
 
   try {
     return await act(swarm, engines);

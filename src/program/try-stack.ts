@@ -72,8 +72,9 @@ export async function readRequest(opened: OpenedArguments, values: TrialValues, 
   const { stacks, shownPath, isForDocker } = opened;
   const profile = engineOf(values);
   const variables = known?.variables ?? new VariableFiles(values);
-  const cluster =
-    known?.cluster ?? (await clusterOf(withProjectCluster(values, stacks[0]?.project), readClusterForTrial));
+  const names = stacks.map(({ name }) => name);
+  const place = withProjectCluster(values, stacks[0]?.project);
+  const cluster = known?.cluster ?? (await clusterOf(place, (client) => readClusterForTrial(client, names)));
   const outside = new OutsideFiles(values, (read) => reachesProxyFiles(cluster, read), known?.read);
   const { disk, onOutput } = outside;
 

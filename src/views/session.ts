@@ -175,7 +175,9 @@ export class Session {
   /** Returns a client for one node, or for any manager that answers. It stays valid after `startOver`. */
   client(node?: string, options: ClientOptions = {}): EngineClient {
     const now = options.present ? () => undefined : () => this.#moment;
-    return new EngineClient(new SessionTransport(this, node, now, options.simulated));
+    const client = new EngineClient(new SessionTransport(this, node, now, options.simulated));
+    if (!options.simulated) client.engines = { engineOf: (other, reach) => this.engines.engineOf(other, reach) };
+    return client;
   }
 
   /**
@@ -192,7 +194,9 @@ export class Session {
       return moment;
     };
     const mark = (++this.#commandCount).toString(36);
-    return new EngineClient(new SessionTransport(this, node, check, options.simulated, mark));
+    const client = new EngineClient(new SessionTransport(this, node, check, options.simulated, mark));
+    if (!options.simulated) client.engines = this.engines;
+    return client;
   }
 
   /** The engines of the nodes of the swarm that is shown now. */

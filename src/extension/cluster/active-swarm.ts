@@ -202,7 +202,9 @@ export class ActiveSwarm {
     if (this.#real === undefined || !this.#place) throw new Error(t('Connect to a real swarm first.'));
     const cluster = await openReal(this.#place, { ...this.#access }, this.#options.mayJump);
     try {
-      return await act(new EngineClient(cluster.transportFor()), cluster.engines);
+      const client = new EngineClient(cluster.transportFor());
+      client.engines = cluster.engines;
+      return await act(client, cluster.engines);
     } finally {
       await cluster.close();
     }

@@ -109,7 +109,7 @@ export async function choosePlanCluster(app: App, stackFile?: vscode.Uri): Promi
  * commit. Otherwise the user is prompted once per workspace.
  */
 export async function planCluster(app: App, asks: boolean, chosen: ChosenStack): Promise<PlanCluster | undefined> {
-  if (!asks) return activeCluster(app);
+  if (!asks) return activeCluster(app, chosen);
 
   let choice = readChoice(app);
   if (choice?.kind === 'commit' && !(await findBases(chosen.file)).includes(choice.name)) choice = undefined;
@@ -119,7 +119,7 @@ export async function planCluster(app: App, asks: boolean, chosen: ChosenStack):
     choice = name ? { kind: 'commit', name } : await choosePlanCluster(app, chosen.file);
     if (!choice) return undefined;
   }
-  if (!choice || choice.kind === 'shown') return activeCluster(app);
+  if (!choice || choice.kind === 'shown') return activeCluster(app, chosen);
 
   const { name } = choice;
   if (choice.kind === 'commit')
@@ -146,13 +146,15 @@ export async function planCluster(app: App, asks: boolean, chosen: ChosenStack):
   const withReadOnlyClient = async <T>(act: (client: EngineClient) => Promise<T>): Promise<T> => {
     const open = await openReal({ label: name, endpoint: context.endpoint });
     try {
-      return await act(new EngineClient(new ReadOnlyTransport(open.transportFor())));
+      const client = new EngineClient(new ReadOnlyTransport(open.transportFor()));
+      client.engines = open.engines;
+      return await act(client);
     } finally {
       await open.close();
     }
   };
   const [cluster, profile] = await withReadOnlyClient((client) =>
-    Promise.all([readClusterForTrial(client), profileOf(client)]),
+    Promise.all([readClusterForTrial(client, [chosen.stack]), profileOf(client)]),
   );
   return {
     name,
@@ -172,11 +174,11 @@ async function findBases(file: vscode.Uri | undefined): Promise<string[]> {
   return trials.run('listBases', { folder: folder.fsPath, workspaceFolder });
 }
 
-async function activeCluster(app: App): Promise<PlanCluster> {
+async function activeCluster(app: App, chosen: ChosenStack): Promise<PlanCluster> {
   const { client, real } = app;
   const swarm = currentSwarm(app);
   // An exact copy of a simulated swarm has the manager's files itself.
-  const cluster = await (real === undefined ? readCluster(client) : readClusterForTrial(client));
+  const cluster = await (real === undefined ? readCluster(client) : readClusterForTrial(client, [chosen.stack]));
   const profile = await profileOf(client);
   if (real === undefined) return { swarm, cluster, profile, state: await client.lab.state() };
   return { swarm, cluster, profile };

@@ -17,7 +17,7 @@ import { clock, tell } from './run';
 export async function readSwarm({ client }: Run, stacks: readonly string[]) {
   const awaited = new Set<string | undefined>();
   for (;;) {
-    const cluster = await outlastElection(clock, () => readClusterForTrial(client));
+    const cluster = await outlastElection(clock, () => readClusterForTrial(client, stacks));
     const open = stacks
       .flatMap((stack) => findOpenRecord(cluster, stack, clock) ?? [])
       .find(({ ID }) => !awaited.has(ID));

@@ -103,7 +103,7 @@ describe("waiting for a stack's deployment", () => {
     await swarm.update('app', checking('test -e /ready'));
     const { text } = await wait(swarm);
     expect(text).toMatch(
-      /error: .*\[rolled-back\]\n {2}The health check.*Health check: test -e \/ready.*fix: Read the health check's/s,
+      /error: .*\[rolled-back\]\n {2}The health check.*Health check: test -e \/ready.*fix: Correct the health check/s,
     );
     expect(text).not.toContain('Log:');
   });

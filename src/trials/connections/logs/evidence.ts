@@ -323,7 +323,7 @@ function chooseVerdict(
   const ofPort = answers && reachesServer(answers) ? confirmPort(connection) : judgePort(connection, logged);
 
   const cause = [ofPort, ofClient].find((verdict) => verdict?.outcome.result === 'fails');
-  if (cause) return { ...cause, detail: ofAnswers?.quote };
+  if (cause) return { ...cause, detail: ofAnswers?.quote ?? (cause === ofPort ? cause.detail : undefined) };
   return ofAnswers ?? ofClient ?? ofPort ?? (answers && confirmRoute(connection, answers, logged));
 }
 
