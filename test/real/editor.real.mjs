@@ -120,21 +120,86 @@ export default async function test(swarm, step, workbench) {
     fs.writeFileSync(path.join(workbench.folder, 'blog-stack.yml'), blog);
     await workbench.clearNotifications();
     await workbench.openFile('blog-stack.yml');
+    await workbench.until(async () => (await workbench.lenses()).some((lens) => lens.startsWith('Deploy')), 'Deploy');
+    await shotInBothThemes(workbench, 'lens');
     await workbench.lens('Deploy');
     await workbench.answer('Name of the stack', 'blog');
     await workbench.dialog('Deploy the stack blog?', 'Deploy');
     await swarm.replicas('blog_site', '2/2');
     await workbench.row('Services', /^site\s*2\/2/);
+    await workbench.notification('0 of 1 services are ready');
+    await workbench.shot('waiting');
+    await workbench.notification('The stack blog is deployed');
     await workbench.shot('deployed');
     const ours = JSON.parse(await inspect('blog_site', '{{json .Spec}}'));
     await swarm.deploy('blog', blog);
     assert.deepEqual(ours, JSON.parse(await inspect('blog_site', '{{json .Spec}}')));
   });
 
+  await step('a failed deployment names its cause', () => deployMissingFolder(workbench));
+  await step('the list of releases takes it back, although the manager hangs during the wait', () =>
+    rollBackFromList(swarm, workbench),
+  );
   await step("the map's green and red arrows agree with a real task's requests", () => compareArrows(swarm, workbench));
   await step("the DNS panel's repair lets a real task reach a service by its short name", () =>
     applyRepair(swarm, workbench),
   );
+}
+
+async function shotInBothThemes(workbench, name) {
+  await workbench.shot(`${name}-dark`);
+  await workbench.themeOfShots('light');
+  await workbench.shot(`${name}-light`);
+  await workbench.themeOfShots('dark');
+}
+
+async function deployMissingFolder(workbench) {
+  const broken = blog.replace('hello}', 'hi, API_TOKEN: Zq7xKv9w}\n    volumes: [/srv/missing:/data]');
+  fs.writeFileSync(path.join(workbench.folder, 'blog-stack.yml'), broken);
+  await workbench.editor.locator('.view-line', { hasText: '/srv/missing' }).waitFor();
+  await workbench.lens('Deploy');
+  await workbench.dialog('Deploy the stack blog?', 'Show Details');
+  const details = await workbench.webview('a:text-is("Deploy")');
+  await shotInBothThemes(workbench, 'details');
+  await details.locator('a:text-is("Deploy")').click();
+
+  const failure = await workbench.notification('The deployment of blog has failed');
+  assert.match(await failure.innerText(), /\/srv\/missing.*Roll Back to Release 1/s);
+  await shotInBothThemes(workbench, 'failed');
+  await workbench.clearNotifications();
+}
+
+async function rollBackFromList(swarm, workbench) {
+  await workbench.rowAction('Services', /^blog/, 'Show Releases');
+  const page = await workbench.webview('.release');
+  const listed = await page.locator('main').innerText();
+  assert.match(listed, /Release 2 failed.*GREETING: hello → hi.*Release 1 succeeded/s);
+  assert.doesNotMatch(listed, /Zq7xKv9w/);
+  await shotInBothThemes(workbench, 'releases');
+
+  await page.locator('.release', { hasText: 'Release 1' }).getByText('Roll Back to This Release').click();
+  const question = 'Roll back the stack blog to release 1?';
+  await workbench.dialogText(question);
+  await workbench.shot('rollback');
+  await workbench.dialog(question, 'Roll Back');
+  await workbench.notification('services are ready');
+
+  const [manager] = swarm.nodes;
+  await manager.freeze();
+  await workbench.notification('keeps waiting').finally(() => manager.thaw());
+  await workbench.shot('hanging');
+  await workbench.until(
+    async () => (await workbench.notifications()).includes('The stack blog is back at release 1.'),
+    'the result of the rollback',
+    120_000,
+  );
+  await workbench.webview('.release:has-text("Release 3 succeeded")');
+  await shotInBothThemes(workbench, 'rolled-back');
+
+  const template = '{{.Spec.TaskTemplate.ContainerSpec.Env}} {{len .Spec.TaskTemplate.ContainerSpec.Mounts}}';
+  assert.equal(await swarm.docker('service', 'inspect', '--format', template, 'blog_site'), '[GREETING=hello] 0');
+  const { out } = await swarm.swarmscope('history', '--stack', 'blog');
+  assert.match(out, /^Release 3 .*succeeded, rollback to 1, running/);
 }
 
 async function sendRequest(swarm, service, host) {

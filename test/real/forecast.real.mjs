@@ -80,7 +80,8 @@ export default async function test(swarm, step, workbench) {
     await inDatabase(home, 'touch /data/orders');
     await workbench.themeOfShots('light');
     const question = `Promote the node ${home} to a manager?`;
-    const text = await forecast('Promote Node to Manager', home, question);
+    await workbench.rowMenu('Nodes', home, 'Promote Node to Manager');
+    const text = await workbench.dialogText(question);
     await workbench.shot('promote');
     assert.match(text, new RegExp(`volume shop_data on ${home}.*shop_db is down for.*managers: 1 → 2`, 's'));
     assert.doesNotMatch(text, /shop_web/);

@@ -114,6 +114,18 @@ export default async function walk(workbench, step) {
       await workbench.statusItem('READ ONLY');
       await workbench.row('Services', /vault/);
       await workbench.shot('reconnected');
+    });
+
+    await step('a read-only connection lists the releases, and rolls back once changes are allowed', async () => {
+      await workbench.rowMenu('Services', /^vault/, 'Show Releases');
+      const page = await workbench.webview('.release');
+      assert.match(await page.locator('main').innerText(), /read-only.*made by another tool.*replicas: 3 → 0/s);
+      await workbench.shot('releases');
+      await page.getByText('Roll Back to This Release').click();
+      await workbench.dialog('Allow changes to', 'Allow Changes');
+      await workbench.dialog('Roll back the stack vault to release 1?', 'Roll Back');
+      await workbench.notification('The stack vault is back at release 1');
+      await hasTasks(3);
       await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
       await workbench.welcome('Services');
     });

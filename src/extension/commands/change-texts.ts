@@ -28,6 +28,9 @@ export function conflictLines(conflicts: readonly Conflict[], cluster: ClusterVi
 
 export const isComplete = ({ failed, unsent }: AppliedChange): boolean => failed.length + unsent.length === 0;
 
+export const isCancelled = (applied: AppliedChange): boolean =>
+  applied.failed.length + applied.conflicts.length === 0 && !isComplete(applied);
+
 /** Says why a change has stopped, what was sent, and what wasn't. */
 export function stoppedText(app: App, { sent, failed, unsent, conflicts }: AppliedChange): string {
   const sentences = failed.map(({ step, error }) => {
@@ -53,4 +56,9 @@ export function throwUnlessComplete(app: App, applied: AppliedChange): void {
   const [first, second] = applied.failed;
   if (first && !second && applied.sent.length + applied.unsent.length === 0) throw first.error;
   throw new Error(stoppedText(app, applied));
+}
+
+/** Throws if the engine has refused the first step. A deployment that stops later says so itself. */
+export function throwUnlessSent(app: App, applied: AppliedChange): void {
+  if (applied.sent.length === 0 && !isCancelled(applied)) throwUnlessComplete(app, applied);
 }

@@ -37,6 +37,7 @@ const editor = vi.hoisted(() => ({
   answers: [] as (() => Promise<'accept' | 'details'>)[],
   notices: [] as string[],
   progress: new AbortController(),
+  progresses: [] as unknown[],
   page: { html: '' },
   file: 'services: {web: {image: nginx}}',
   /** The name of the object that the user picks. `fill` is the user's edit of a form. */
@@ -90,7 +91,11 @@ vi.mock('../wizard/wizard', () => ({
 }));
 vi.mock('../ui/notify', () => ({
   notify: async (_: string, text: string) => void editor.notices.push(text),
-  notifyProgress: (_: unknown, work: (...args: unknown[]) => unknown) => work({ report() {} }, editor.progress.signal),
+  notifyProgress: (_: unknown, work: (...args: unknown[]) => unknown) => {
+    const working = work({ report() {} }, editor.progress.signal);
+    editor.progresses.push(working);
+    return working;
+  },
 }));
 vi.mock('../ui/errors', () => ({ showError: (_: unknown, error: Error) => editor.events.push(error.message) }));
 vi.mock('../ui/buttons', async (original) => ({
@@ -103,7 +108,7 @@ vi.mock('../ui/buttons', async (original) => ({
   ) => {
     editor.notices.push(text);
     expect(buttons.map((button) => button?.label)).not.toContain('Undo');
-    editor.revert = buttons.find((button) => button?.label === 'Roll Back…')?.run;
+    editor.revert = buttons.find((button) => button?.label?.startsWith('Roll Back'))?.run;
   },
 }));
 vi.mock('../ui/ending', () => ({
@@ -112,11 +117,10 @@ vi.mock('../ui/ending', () => ({
 }));
 vi.mock('../ui/convergence', () => ({
   showProgress: (...args: { revert?: never }[]) => (editor.revert = args[3]?.revert),
-  async followChange(...args: { revert?: never }[]) {
-    editor.revert = args[3]?.revert;
-    return { outcome: 'abandoned', report() {} };
-  },
   showConvergence() {},
+}));
+vi.mock('../stacks/real/model/await-release', () => ({
+  awaitRelease: async () => ({ outcome: 'well', findings: [] }),
 }));
 vi.mock('../cluster/logins', () => ({ loginsFor: async () => () => undefined }));
 vi.mock('../documents/events', () => ({ EventChannel: class {} }));
@@ -142,9 +146,15 @@ const model = new ClusterModel(client);
 const app = {
   connections: noConnections,
   ...{ real: 'prod', client, model, start: async () => {}, session: { clientForCommand: () => client } },
-  ...{ context: { subscriptions: [], workspaceState: { get() {} } }, onWillSwitch() {}, log: { info() {}, warn() {} } },
+  ...{
+    context: { subscriptions: [], workspaceState: { get() {} } },
+    onWillSwitch: () => ({ dispose() {} }),
+    log: { info() {}, warn() {} },
+  },
 } as unknown as App;
-const thread = trials as unknown as { run(name: string, options: { signal: AbortSignal }): Promise<unknown> };
+const thread = trials as unknown as {
+  run(name: string, options: { signal: AbortSignal }, ...more: unknown[]): Promise<unknown>;
+};
 const { run } = thread;
 const runs = vi.spyOn(thread, 'run');
 
@@ -257,11 +267,14 @@ async function eventsOf(act: () => Promise<unknown>, ...answers: Answer[]): Prom
   await lab.step({ milliseconds: 60_000 });
   await model.refresh();
   Object.assign(editor, { answers, events: [], notices: [], progress: new AbortController() });
-  runs.mockImplementation((name, options) => {
-    editor.events.push('forecast');
-    return run(name, options);
+  runs.mockImplementation((name, ...args) => {
+    if (!['unpackHistory', 'awaitRelease'].includes(name)) editor.events.push('forecast');
+    return run(name, ...args);
   });
   await act().finally(() => (onRequest = () => {}));
+  // A release ends after its command has returned.
+  await Promise.allSettled(editor.progresses.splice(0));
+  await new Promise((done) => setImmediate(done));
   return editor.events;
 }
 
@@ -490,11 +503,11 @@ it('Enter sends a harmless change, and opens the details of a harmful one, whose
   expect(editor.revert).toBeDefined();
 });
 
-it('a registry without an answer costs one line of the forecast, and the services keep their digests', async () => {
+it('a registry without an answer is harm in the forecast, and the services keep their digests', async () => {
   const before = await specOf('two_a');
   onRequest = ({ path }) => path.startsWith('/distribution') && Promise.reject(new Error('i/o timeout'));
-  expect(await eventsOf(deployFile('two', pair('1.25')), accept)).toEqual(written);
-  expect(editor.detail).toMatch(/No service goes down.*Not checked:.*i\/o timeout/s);
+  expect(await eventsOf(deployFile('two', `${pair('1.25')}, d: {image: redis}`), accept)).toEqual(written);
+  expect(editor.detail).toMatch(/✗ .*nginx:1\.25.*i\/o timeout/);
   expect(await specOf('two_a')).toEqual(before);
 });
 

@@ -1,12 +1,15 @@
 // The way of every change that a user makes: it is prepared once, forecast, confirmed, and then sent as it was shown.
 import * as vscode from 'vscode';
 import type { EngineClient } from '../../client/engine-client';
+import type { OutdatedPlan } from '../../deploy/recording';
+import { isOutdatedPlan } from '../../deploy/recording';
+import type { JudgedPlan } from '../../trials/plan/plan';
 import type { AppliedChange, SentStep } from '../../trials/run/prepared/apply';
 import { applyChange } from '../../trials/run/prepared/apply';
 import type { Conflict } from '../../trials/run/prepared/conflicts';
 import { conflictsOf, haveSpecsChanged } from '../../trials/run/prepared/conflicts';
 import { followVersions } from '../../trials/run/prepared/follow-versions';
-import type { PreparedChange, Write } from '../../trials/run/prepared/prepare';
+import type { Write } from '../../trials/run/prepared/prepare';
 import { prepareChange } from '../../trials/run/prepared/prepare';
 import { revertSteps } from '../../trials/run/prepared/revert';
 import { t } from '../../views/model/l10n';
@@ -38,8 +41,8 @@ export interface Confirmation {
 export interface Intent<T, R> extends Confirmation {
   /** Computes the change. It runs again only if the user wants a new forecast after a conflict. */
   readonly prepare: Prepare<T>;
-  /** Sends the confirmed change with the command's own progress. */
-  readonly send?: (change: PreparedChange<T>) => Promise<AppliedChange<T>>;
+  /** Runs if the swarm shows, before the first write to a service, that a release needs another plan. */
+  readonly onOutdated?: (error: OutdatedPlan) => unknown;
   /** Runs after the sending, also if that stopped halfway. After *Show Details*, the command has returned by then. */
   readonly done: (applied: AppliedChange<T>) => R | Promise<R>;
 }
@@ -104,23 +107,33 @@ class ChangeRun<T, R> {
     const buttons = this.intent.risk || isDangerous(facts) ? [details, this.#button] : [this.#button, details];
     const detail = forecastText(facts);
     const chosen = await vscode.window.showWarningMessage(question, { modal: true, detail }, ...buttons);
-    if (chosen === this.#button) return this.#send(proposal);
+    const plan = typeof forecast === 'string' ? undefined : forecast;
+    if (chosen === this.#button) return this.#send(proposal, plan);
 
     if (chosen === details)
       showChangePage(this.app, this.intent, facts, async () => {
         // A page may stay open for hours, and its forecast also rests on the specs that the change doesn't touch.
         const isOutdated = cluster && (await haveSpecsChanged(this.client, cluster));
-        return isOutdated ? this.resume(proposal) : this.#send(proposal);
+        return isOutdated ? this.resume(proposal) : this.#send(proposal, plan);
       });
     return undefined;
   }
 
-  #send(proposal: Proposal<T>): Promise<R | undefined> {
-    return reportingConnections(this.app, (changed) => this.#apply(proposal, changed));
+  #send(proposal: Proposal<T>, plan?: JudgedPlan): Promise<R | undefined> {
+    return reportingConnections(this.app, (changed) => this.#apply(proposal, plan, changed));
   }
 
-  async #apply({ change }: Proposal<T>, changed: string[]): Promise<R | undefined> {
-    const applied = await (this.intent.send?.(change) ?? applyChange(this.client, change, { pause }));
+  async #apply({ change, send }: Proposal<T>, plan: JudgedPlan | undefined, changed: string[]): Promise<R | undefined> {
+    let applied: AppliedChange<T>;
+    try {
+      applied = await (send?.(plan) ?? applyChange(this.client, change, { pause }));
+    } catch (error) {
+      if (!isOutdatedPlan(error)) throw error;
+
+      this.intent.onOutdated?.(error);
+      return this.#prepareAgain([describeOutdated(error)]);
+    }
+
     const { sent, failed, conflicts } = applied;
     if (conflicts.length > 0 && sent.length + failed.length === 0) return this.#offerAgain(conflicts);
 
@@ -129,11 +142,19 @@ class ChangeRun<T, R> {
     return this.intent.done(applied);
   }
 
-  async #offerAgain(conflicts: readonly Conflict[]): Promise<R | undefined> {
-    const lines = conflictLines(conflicts, knownObjects(this.app));
-    return (await wantsNewForecast(this.app, lines)) ? this.start(this.intent.prepare) : undefined;
+  #offerAgain(conflicts: readonly Conflict[]): Promise<R | undefined> {
+    return this.#prepareAgain(conflictLines(conflicts, knownObjects(this.app)));
+  }
+
+  async #prepareAgain(reasons: readonly string[]): Promise<R | undefined> {
+    return (await wantsNewForecast(this.app, reasons)) ? this.start(this.intent.prepare) : undefined;
   }
 }
+
+const describeOutdated = ({ changedSecret }: OutdatedPlan): string =>
+  changedSecret === undefined
+    ? t('Another run has begun a release of this stack.')
+    : t('The secret {0} has other contents than its file, so it needs a new version.', changedSecret);
 
 function unlessEmpty<T>(proposal: Proposal<T> | undefined): Proposal<T> | undefined {
   if (proposal?.change.steps.length !== 0) return proposal;

@@ -5,6 +5,7 @@ import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
 import { fromBase64 } from '../../simulation/runtime/base64';
 import { stackLabel } from '../../stack';
+import { nextVersionName } from '../../stack/releases/versions';
 import type { Write } from '../../trials/run/prepared/prepare';
 import { serviceContainerSpec, withContainerFields } from '../../views/model/forms/service-settings';
 import { t } from '../../views/model/l10n';
@@ -138,13 +139,6 @@ const remove = (type: DataType) => async (app: App, input: CommandInput) => {
   });
 };
 
-/** Returns the next version's name: `key_v2` after `key`, and `key.v3` after `key.v2`. */
-function nextName(name: string, taken: readonly string[]): string {
-  const [, start = `${name}_v`, number = '1'] = /^(.*[-_.]v)(\d{1,9})$/.exec(name) ?? [];
-  const next = `${start}${Number(number) + 1}`;
-  return taken.includes(next) ? nextName(next, taken) : next;
-}
-
 /** Returns the spec with another version of a secret or config, mounted at the same paths. */
 function withVersion(spec: ServiceSpec, old: string, { id, name }: Version): ServiceSpec {
   const { Secrets, Configs, Privileges } = serviceContainerSpec(spec);
@@ -230,7 +224,7 @@ const rotate = (kind: ContentKind) => async (app: App, input: CommandInput) => {
     return sendWrite(app, client, input.asking(t('Rotate {0} ({1})?', old.name, usersText(users))), write, track);
   };
 
-  const state = contentFormOf({ ...input.form, name: input.text('newName') }, nextName(old.name, taken));
+  const state = contentFormOf({ ...input.form, name: input.text('newName') }, nextVersionName(old.name, taken));
   if (input.form) return finish(state);
   return runWizard(quickInput, {
     title: formTitle(app, t('Rotate {0}', old.name)),

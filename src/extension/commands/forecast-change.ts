@@ -8,6 +8,7 @@ import type { RegistryAnswers } from '../../stack/change/registry';
 import type { ClusterView } from '../../stack/checks';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import type { JudgedPlan, PlanOptions } from '../../trials/plan/plan';
+import type { AppliedChange } from '../../trials/run/prepared/apply';
 import type { Change } from '../../trials/run/prepared/changes';
 import { changesOf } from '../../trials/run/prepared/changes';
 import type { PreparedChange } from '../../trials/run/prepared/prepare';
@@ -34,6 +35,8 @@ export interface Proposal<T> {
   readonly changes: (cluster: ClusterView) => readonly Change[];
   /** Tries the change on a copy. A text in its place says why the change can have no forecast. */
   readonly forecast: ((copy: CopyOptions) => Promise<JudgedPlan>) | string;
+  /** Sends the change with its own progress. It gets the forecast that the user has confirmed, if there is one. */
+  readonly send?: (forecast: JudgedPlan | undefined) => Promise<AppliedChange<T>>;
   /** A warning that depends on the prepared steps. It replaces that of the confirmation. */
   readonly warning?: string;
   /** Lines that name the change's files. */

@@ -1,14 +1,18 @@
 // Draws the report of a change to a real swarm as the text of a dialog, which has to fit on a small screen.
 
+import { partition } from 'es-toolkit/array';
 import { shownText } from '../../formats/credentials';
 import { oneLine } from '../../formats/one-line';
 import { verbatim } from '../../observation/swarm-problem';
+import type { Decision } from '../../problems/judgement';
 import type { Level } from '../../problems/level';
 import { breaks } from '../../problems/level';
 import { deletionProblem } from '../../rules/data/deleted-data';
+import { jobNotUndone } from '../../rules/updates/job-not-undone';
 import { changeText } from '../../stack/change/field-text';
 import { cutToDifference, showFields } from '../../stack/change/shown-changes';
 import type { FieldChange } from '../../stack/compare/compare-stack';
+import { isMap } from '../../stack/yaml/values';
 import { judge } from '../../trials/judge/judge';
 import type { JudgedPlan } from '../../trials/plan/plan';
 import type { Consequence } from '../../trials/report/consequences';
@@ -50,10 +54,15 @@ export function forecastReport(
   return reportOfPlan({ ...plan, judgements: [...plan.judgements, ...deletions] }, { words: editorText, isVerbose });
 }
 
-/** True if Enter must not send the change: it does harm, or the copy can't show whether it does. */
+const isAccepted = ({ outcome }: Partial<Decision>): boolean => outcome === 'accepted';
+
+/** True if Enter must not send the change: it does harm that the user hasn't accepted, or the copy can't show that. */
 export function isDangerous(facts: ForecastFacts): boolean {
   const { forecast } = facts;
-  return typeof forecast === 'string' || !forecastReport(forecast, facts).verdict.isSafe;
+  if (typeof forecast === 'string') return true;
+
+  const judgements = forecast.judgements.filter((one) => !isAccepted(one));
+  return !forecastReport({ ...forecast, judgements }, facts).verdict.isSafe;
 }
 
 /** Returns the swarm and the change in one line, and then the worst consequences. */
@@ -80,20 +89,51 @@ function consequencesIn(facts: ForecastFacts): Consequence[] {
     text ? [{ level: 'warning', text, others: undefined }] : [];
   if (typeof forecast === 'string') return [...warned(warning), ...warned(t('Not checked: {0}', shownText(forecast)))];
 
-  const found = consequencesOf(forecast, forecastReport(forecast, facts), editorText);
+  const report = forecastReport(forecast, facts);
+  const [accepted, open] = partition(report.problems, isAccepted);
+  const found = consequencesOf(forecast, { ...report, problems: open }, editorText);
   const bad = found.findLastIndex(({ level }) => level && breaks({ level })) + 1;
-  return found.toSpliced(Math.min(bad, maxConsequences - 1), 0, ...warned(deletesData ? undefined : warning));
+
+  const [first] = accepted.map(({ message, summary = message }): Consequence => {
+    const others = accepted.length > 1 ? t('You have accepted {0} more.', accepted.length - 1) : undefined;
+    return { level: 'note', text: t('Accepted: {0}', summary), others };
+  });
+  // A report has this among its notes, but a rollback's dialog is often all that its user reads.
+  const jobs = forecast.judgements.find(({ code }) => code === jobNotUndone.code);
+  const added = [
+    ...warned(deletesData ? undefined : warning),
+    ...warned(jobs && editorText(jobs.message)),
+    ...(first ? [first] : []),
+  ];
+  return found.toSpliced(Math.min(bad, maxConsequences - 1), 0, ...added);
 }
 
-/** Names the first changes, the removals and mounts before all others, and counts the rest. */
+const targetOf = (mount: FieldChange['old']) => (isMap(mount) ? mount.target : undefined);
+
+/** Makes one change of a mount that goes and the one that takes its path. */
+function pairMounts(fields: readonly FieldChange[]): FieldChange[] {
+  const [mounts, others] = partition(fields, ({ path }) => path.join() === 'volumes');
+  const findOther = (side: 'old' | 'new', own: FieldChange['old']) =>
+    targetOf(own) === undefined ? undefined : mounts.find((mount) => targetOf(mount[side]) === targetOf(own))?.[side];
+
+  const paired = mounts.flatMap((mount) => {
+    if (mount.old !== undefined) return { ...mount, new: mount.new ?? findOther('new', mount.old) };
+    return findOther('old', mount.new) === undefined ? mount : [];
+  });
+  return [...paired, ...others];
+}
+
+const leadingKeys: readonly unknown[] = ['image', 'volumes'];
+
+/** Names the first changes, the removals, mounts and images before all others, and counts the rest. */
 function changeSummary(changes: readonly Change[]): string {
   const having = (wanted: Change['change']) => changes.filter(({ change }) => change === wanted);
-  const edits = changes.flatMap(({ name, fields }) => fields.map((field) => ({ name, field })));
-  const isMount = ({ field }: (typeof edits)[number]) => Number(field.path[0] === 'volumes');
+  const edits = changes.flatMap(({ name, fields }) => pairMounts(fields).map((field) => ({ name, field })));
+  const weightOf = ({ field }: (typeof edits)[number]) => leadingKeys.indexOf(field.path[0]);
 
   const [first, ...others] = [
     ...having('remove').map(({ name }) => t('{0} is removed', name)),
-    ...edits.sort((a, b) => isMount(b) - isMount(a)).flatMap(({ name, field }) => fieldLines(name, field)),
+    ...edits.sort((a, b) => weightOf(b) - weightOf(a)).flatMap(({ name, field }) => fieldLines(name, field)),
     ...having('create').map(({ name }) => t('{0} is created', name || t('the service'))),
   ];
   if (first === undefined) return t('no setting changes');

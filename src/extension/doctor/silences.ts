@@ -8,13 +8,13 @@ import { pathOfUri } from '../stacks/files';
 import { trials } from '../thread/trials';
 
 /** Returns undefined if nothing can silence a problem. The editor underlines a project file's errors in that file. */
-async function openWorkspace(signal: AbortSignal) {
+export async function openWorkspace(signal: AbortSignal, name?: string) {
   const uris = vscode.workspace.workspaceFolders?.map(({ uri }) => uri) ?? [];
   const [near] = uris;
   if (!near || !vscode.workspace.isTrusted) return undefined;
 
   const files = { disk: projectDiskOf(near, signal), folder: pathOfUri(near), variablesOf: async () => ({}) };
-  const opened = await openInWorkspace(near, { folders: uris.map(pathOfUri) }, signal).catch(() => undefined);
+  const opened = await openInWorkspace(near, { folders: uris.map(pathOfUri), name }, signal).catch(() => undefined);
   return opened && { opened, request: { files, ignore: [...setting('stackFiles.ignore', near)] } };
 }
 

@@ -71,11 +71,16 @@ export async function workspaceProjects(): Promise<{ readonly uri: vscode.Uri; r
 export const declaredStacks = (project: Project | undefined, file: vscode.Uri): ProjectStack[] =>
   project ? stacksWithFiles(project, [pathOfUri(file)]) : [];
 
-/** Returns what the project has for a file that is deployed under the name `stack`. */
-export function originInProject(project: Project | undefined, file: vscode.Uri, stack: string): StackOrigin {
+/** Returns what the project has for a file that is deployed under the name `stack`. Two swarms may both have that name. */
+export function originInProject(
+  project: Project | undefined,
+  file: vscode.Uri,
+  stack: string,
+  entry?: ProjectStack,
+): StackOrigin {
   const [only, another] = declaredStacks(project, file);
   const named = project?.stacks.find(({ name, files }) => name === stack && files.includes(pathOfUri(file)));
-  const declared = named ?? (another ? undefined : only);
+  const declared = entry ?? named ?? (another ? undefined : only);
   if (!declared) return { file, files: [file], project };
 
   const [base, ...overrides] = declared.files;

@@ -21,6 +21,8 @@ import type { StackCall } from './call';
 import type { StackOrigin } from './files';
 import { baseName, fileBeside, loadFile, pathOfUri, readerFor } from './files';
 import { fileRating } from './model/own-file';
+import type { Connection } from './real/settings';
+import { listStacksOfFile } from './real/settings';
 import { stackNamePattern } from './run-form/protocol';
 
 export interface ChosenStack extends StackOrigin {
@@ -29,18 +31,20 @@ export interface ChosenStack extends StackOrigin {
 
 /**
  * Returns a command's stack, or undefined if the user cancels. The project file supplies its name and files. Without
- * one, the user is asked for the name once for each swarm, unless `asksName` is false.
+ * one, the user is asked for the name once for each swarm, unless `asksName` is false. Of the stacks that share
+ * a file, those of the connected swarm come first.
  */
 export async function chooseStack(
   documents: StackDocuments,
   call: StackCall,
-  { asksName = !call.isProgram } = {},
+  { asksName = !call.isProgram, connection }: { readonly asksName?: boolean; readonly connection?: Connection } = {},
 ): Promise<ChosenStack | undefined> {
   const file = await chooseFile(documents, call);
   if (!file) return undefined;
 
   const project = await projectAbove(file);
-  const declared = declaredStacks(project, file).map(({ name }) => name);
+  const listed = await listStacksOfFile(project, file, connection);
+  const declared = listed.map(({ name }) => name);
   let stack = call.stack;
   if (declared.length > 0) stack ??= await chooseDeclared(declared, file, call);
 
@@ -50,7 +54,12 @@ export async function chooseStack(
   if (declared.length === 0) stack ??= asksName ? await nameStack(documents, file, suggested) : suggested;
   if (stack === undefined) return undefined;
 
-  const origin = originInProject(project, file, stack);
+  const origin = originInProject(
+    project,
+    file,
+    stack,
+    listed.find(({ name }) => name === stack),
+  );
   if (origin.declared || (call.isProgram && call.file)) return { ...origin, stack };
 
   const last = documents.names.fileOf(stack);

@@ -8,7 +8,6 @@ import { ReadOnlyTransport } from '../../client/read-only-transport';
 import type { OpenSimulation } from '../../client/simulation';
 import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
-import { readRecords } from '../../stack/releases/record';
 import { noConnections } from '../../views/connections/testing/no-connections';
 import { ClusterState } from '../../views/model/cluster-state';
 import { Session } from '../../views/session';
@@ -123,6 +122,7 @@ vi.mock('vscode', () => {
 });
 
 vi.mock('../thread/trials', () => import('../thread/trials.web'));
+vi.mock('./real/model/await-release', () => ({ awaitRelease: async () => ({ outcome: 'well', findings: [] }) }));
 vi.mock('../../client/node/user-logins', () => ({ userLogins: () => async () => undefined }));
 
 const { deploy } = await import('./deploy');
@@ -189,6 +189,7 @@ beforeAll(async () => {
     log,
     model,
     connections: noConnections,
+    onWillSwitch: () => ({ dispose() {} }),
     context: { secrets, globalState: { get: () => ({}) } },
   } as unknown as App;
   Object.assign(documents, { variables: new StackVariables(app) });
@@ -429,29 +430,6 @@ it.each([runHere, deploy])('Run and Deploy read a converted stack’s env file a
   expect([editor.form, Spec.TaskTemplate.ContainerSpec?.Env]).toEqual([undefined, [`WORD=${command.name} it`]]);
 });
 
-it('on a real swarm, Deploy saves the state, waits for a late crash, and its Roll Back restores the stack', async () => {
-  await app.client.lab.setClock({ paused: false });
-  const statuses = async () => readRecords(await app.client.configs.list(), 'slow').map(({ result }) => result);
-  const release = async (more: string) => {
-    editor.files.set('/here/slow.yml', `services: {web: {image: "nginx:1.27"${more}}}`);
-    editor.answers = ['Deploy', 'Roll Back'];
-    await deploy(on('prod'), documents, { ...byHand, file: vscode.Uri.file('/here/slow.yml'), stack: 'slow' });
-  };
-
-  await release('');
-  await expect.poll(statuses).toEqual(['succeeded']);
-  const { Spec } = await app.client.services.inspect('slow_web');
-
-  editor.told.length = 0;
-  editor.press = 'Roll Back…';
-  editor.pressIn = 'slow_web';
-  await release(', command: [sh, -c, "sleep 20; exit 3"]');
-  await expect.poll(statuses).toEqual(['succeeded', 'failed', 'succeeded']);
-  expect(editor.told.join()).not.toContain('slow is deployed');
-  expect(editor.told.join()).toContain('The deployment of slow has failed. slow_web');
-  expect((await app.client.services.inspect('slow_web')).Spec).toEqual(Spec);
-});
-
 it('a converted stack isn’t asked for the variables that it defines, and its removal names its releases', async () => {
   const { remove } = await import('./remove');
   const call = { ...byHand, file: vscode.Uri.file('/here/made.yml'), stack: 'made' };
@@ -470,26 +448,4 @@ it('a converted stack isn’t asked for the variables that it defines, and its r
   editor.answers = [];
   await remove(on('prod'), documents, call);
   expect(editor.asked.at(-1)).toContain('configs (0). Volumes stay. Its releases go too');
-});
-
-it('a program’s deployment to a real swarm is saved too, and what it leaves half way is named and can be reverted', async () => {
-  const { rollBack } = await import('./real-deployment');
-  const call = { ...byHand, file: vscode.Uri.file('/here/half.yml'), stack: 'half' };
-  const networks = async () => (await app.client.networks.list()).map(({ Name }) => Name);
-  const TaskTemplate = { ContainerSpec: { Image: 'nginx' } };
-  const EndpointSpec = { Ports: [{ PublishedPort: 8123, TargetPort: 80 }] };
-  await app.client.services.create({ Name: 'rival', TaskTemplate, EndpointSpec });
-
-  editor.files.set('/here/half.yml', 'services: {web: {image: nginx, ports: ["8123:80"]}}');
-  await expect(deploy(on('prod'), documents, { ...call, isProgram: true })).rejects.toThrow(
-    'failed to create service half_web: Error response from daemon',
-  );
-  editor.answers = [];
-  await deploy(on('prod'), documents, call);
-  expect(editor.asked.at(-1)).toMatch(/Release 1 of half has stopped half way/);
-
-  expect(await networks()).toContain('half_default');
-  editor.answers = ['Roll Back'];
-  await rollBack(on('prod'), { client: app.client, stack: 'half', registryAuth: () => undefined }, 1);
-  await expect.poll(networks).not.toContain('half_default');
 });

@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import type { EngineClient } from '../../client/engine-client';
 import type { LoadedStack, StackHost } from '../../stack';
 import { beforeDeploy } from '../../stack';
-import { imagesOf, resolveImages } from '../../stack/change/registry';
+import { imagesOf } from '../../stack/change/registry';
 import { findDefaultedValues } from '../../stack/change/unset-uses';
 import type { DeployedService } from '../../stack/deploy/deploy';
 import { unsetVariables } from '../../trials/plan/unset-variables';
@@ -19,8 +19,10 @@ import type { StackCall } from './call';
 import { chooseStack } from './choose-stack';
 import { settleVariables } from './choose-variables';
 import type { Deployment, DeployResult } from './deployment';
-import { deploymentClient, deploymentIntent, prepareStack } from './deployment';
+import { deploymentClient, deploymentIntent, prepareSimulated } from './deployment';
 import { baseName, loadDeployable, throwRefusal, usesVariables } from './files';
+import { deployForProgram } from './real/deploy';
+import { connectionOf, readSettings } from './real/settings';
 import { snapshotStack } from './restore';
 import { deployUnasked, servicesOfStack } from './send-deployment';
 
@@ -30,6 +32,7 @@ export interface PreparedStack {
   readonly loaded: LoadedStack;
   readonly env: Variables['env'];
   readonly read: StackHost['read'];
+  readonly cutVariables?: readonly string[];
   readonly createsFolders: boolean;
   /** The client that has added objects for this stack, so that they are one change with its deployment. */
   readonly client: EngineClient;
@@ -46,19 +49,20 @@ export async function deploy(
   ready?: () => void,
   prepared?: PreparedStack,
 ): Promise<DeployResult | undefined> {
-  const chosen = await chooseStack(documents, call);
+  const chosen = await chooseStack(documents, call, { connection: connectionOf(app) });
   if (!chosen) return undefined;
   const { stack } = chosen;
   for (const part of chosen.files) await save(part);
 
   const client = deploymentClient(app, chosen, prepared?.client);
   const swarm = currentSwarm(app);
+  const settings = await readSettings(app, chosen);
   const asks = swarm.name !== undefined && !call.isProgram;
   const store = documents.variables;
   const defaultedIn = defaultsFinder(app, client, stack);
   const variables = await (asks ? settleVariables(store, chosen, swarm, defaultedIn) : store.usable(chosen, swarm));
   if (!variables) return undefined;
-  const { env, read, loaded } = prepared ?? (await loadDeployable(chosen, variables.env));
+  const { env, read, loaded, cutVariables } = prepared ?? (await loadDeployable(chosen, variables.env));
   await throwRefusal(loaded, env);
   if (swarm.name !== undefined && call.isProgram && !call.allowUnset) {
     const defaulted = (await defaultedIn(loaded, env)).map(({ variable }) => variable);
@@ -68,7 +72,8 @@ export async function deploy(
   const { notes } = beforeDeploy(loaded);
   if (notes) app.log.info(notes.trimEnd());
 
-  const registryAuth = await loginsFor(app, client, imagesOf(loaded.config), call);
+  const withRegistryAuth = call.withRegistryAuth ?? settings['with-registry-auth'];
+  const registryAuth = await loginsFor(app, client, imagesOf(loaded.config), { ...call, withRegistryAuth });
   if (!registryAuth) return undefined;
   const deployment: Deployment = {
     ...chosen,
@@ -76,25 +81,29 @@ export async function deploy(
     loaded,
     variables: { env, title: variables.title },
     read: memoize(read),
-    prune: call.prune,
+    cutVariables,
+    settings,
+    prune: call.prune ?? settings.prune,
     registryAuth,
     createsFolders: prepared?.createsFolders,
     onSent: () => documents.names.remember(chosen, stack, swarm),
     onReady: ready,
   };
-  if (call.isProgram) return deployForProgram(app, deployment, call.wait);
+  if (call.isProgram) return deployWithoutQuestion(app, deployment, call.wait);
   return runChange(app, client, deploymentIntent(app, deployment));
 }
 
-async function deployForProgram(app: App, deployment: Deployment, waits = false): Promise<DeployResult> {
-  const { client, stack, loaded, registryAuth } = deployment;
+async function deployWithoutQuestion(app: App, deployment: Deployment, waits = false): Promise<DeployResult> {
+  const { client, stack } = deployment;
+  const toResult = (services: readonly DeployedService[]) => ({ stack, services: services.map(({ name }) => name) });
   await deployment.onSent();
 
-  const registry =
-    app.real === undefined ? undefined : await resolveImages(client, imagesOf(loaded.config), registryAuth);
-  const change = await prepareStack(app, deployment, await servicesOfStack(client, stack), registry);
-  const services = await deployUnasked(app, client, change, waits);
-  return { stack, services: services.map(({ name }) => name) };
+  if (app.real === undefined) {
+    const change = await prepareSimulated(deployment, await servicesOfStack(client, stack));
+    return toResult(await deployUnasked(app, client, change, waits));
+  }
+
+  return toResult(await deployForProgram(app, deployment, waits));
 }
 
 export interface PlannedDeployment {

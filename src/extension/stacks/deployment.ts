@@ -8,31 +8,27 @@ import { shortName } from '../../stack';
 import type { RegistryAnswers } from '../../stack/change/registry';
 import { imagesOf, resolveImages } from '../../stack/change/registry';
 import type { DeployedService } from '../../stack/deploy/deploy';
-import type { ReleaseRecord } from '../../stack/releases/record';
+import type { SwarmSettings } from '../../stack/project/types';
 import type { JudgedPlan } from '../../trials/plan/plan';
-import type { AppliedChange } from '../../trials/run/prepared/apply';
-import { describeStep } from '../../trials/run/prepared/apply';
 import { deploymentChanges } from '../../trials/run/prepared/changes';
 import { prepareDeployment } from '../../trials/run/prepared/deployment';
-import type { Step } from '../../trials/run/prepared/prepare';
+import type { PreparedChange } from '../../trials/run/prepared/prepare';
 import { t } from '../../views/model/l10n';
 import { editorInputs, sourceOf } from '../analysis/inputs';
 import type { App } from '../app';
 import { userFilesFor } from '../cluster/user-files';
-import { isComplete, stoppedText, throwUnlessComplete } from '../commands/change-texts';
+import { isComplete, throwUnlessSent } from '../commands/change-texts';
 import type { Intent } from '../commands/confirm-write';
 import type { CopyOptions, Proposal } from '../commands/forecast-change';
 import type { Variables } from '../stack-files/variables';
 import { trials } from '../thread/trials';
-import { takeBackButton } from '../timeline/undo';
-import { notifyWithButtons } from '../ui/buttons';
-import { followChange } from '../ui/convergence';
-import { notifyProgress } from '../ui/notify';
 import type { ChosenStack } from './choose-stack';
 import { baseName, usesVariables } from './files';
-import { describeHalfWay, prepareRelease, rollBack } from './real-deployment';
-import type { EditorDialogs, StackChange } from './send-deployment';
-import { servicesOfStack, startDeployment } from './send-deployment';
+import { prepareRelease, startDeployment } from './real/deploy';
+import type { NextRelease } from './real/release';
+import { describeHalfWay, makeNextRelease, planNextRelease } from './real/release';
+import { describeSettings } from './real/settings';
+import { deployWithProgress, servicesOfStack } from './send-deployment';
 
 export interface DeployResult {
   readonly stack: string;
@@ -44,6 +40,10 @@ export interface StackInputs extends ChosenStack {
   readonly loaded: LoadedStack;
   readonly variables: Pick<Variables, 'env' | 'title'>;
   readonly read: StackHost['read'];
+  /** The variables of a converted stack whose values lack a part. */
+  readonly cutVariables?: readonly string[] | undefined;
+  /** What the project file states for the connected real swarm. */
+  readonly settings: SwarmSettings;
   /** If this is undefined, the user decides about the services that the files no longer have. */
   readonly prune: boolean | undefined;
 }
@@ -67,67 +67,70 @@ export function deploymentClient(
   return app.real ? client : userFilesFor(app, [vscode.Uri.joinPath(files[0], '..').fsPath]).withFiles(client);
 }
 
-/** Returns the plan that both the dialog and the page present. */
+/** Returns the plan that both the dialog and the page present. On the connected real swarm, it is that of a release. */
 export function planDeployment(
-  inputs: StackInputs,
+  stack: StackInputs,
   registry: RegistryAnswers | undefined,
   copy: CopyOptions,
-  isOwnDeployment = false,
+  next?: NextRelease,
 ): Promise<JudgedPlan> {
-  const { file, variables, read, prune } = inputs;
+  const { file, variables, read, prune, settings } = stack;
   // A deployment sends the files as they are, also their placeholders.
-  const evidence = { level: 'stated', source: 'argument', isVerbatim: true, isOwnDeployment } as const;
+  const evidence = { level: 'stated', source: 'argument', isVerbatim: true } as const;
 
-  return trials.run('planForPage', {
-    ...editorInputs([{ ...sourceOf(inputs, variables), evidence }], file),
+  const inputs = {
+    ...editorInputs([{ ...sourceOf(stack, variables), evidence }], file),
     ...copy,
     read,
     prune,
     registry,
+    resolveImage: settings['resolve-image'],
     // The registries were asked with the logins that the deployment sends.
     withRegistryAuth: true,
     translations: vscode.l10n.bundle,
-  });
+  };
+  return next ? planNextRelease(inputs, next) : trials.run('planForPage', inputs);
 }
 
-/** Only a real swarm gets a release. The simulation deploys as Docker does, and can go back in time. */
-export function prepareStack(
-  app: App,
-  deployment: Deployment,
-  running: readonly Service[],
-  registry: RegistryAnswers | undefined,
-): Promise<StackChange<DeployedService[]>> {
-  if (app.real !== undefined) return prepareRelease(deployment, registry ?? new Map());
-
+/** The simulation deploys as Docker does, and needs no release, because it can go back in time. */
+export function prepareSimulated(deployment: Deployment, running: readonly Service[]) {
   const { client, stack, loaded, read, prune, registryAuth, createsFolders = false } = deployment;
-  return prepareDeployment(client, {
-    config: loaded.config,
-    stack,
-    read,
-    prune,
-    registryAuth,
-    createsFolders,
-    running,
-  });
+  const { config } = loaded;
+  return prepareDeployment(client, { config, stack, read, prune, registryAuth, createsFolders, running });
 }
 
+/** Only a real swarm has `next`. */
 export async function proposeDeployment(
   app: App,
   deployment: Deployment,
   running: readonly Service[],
   registry: RegistryAnswers | undefined,
+  next: NextRelease | undefined,
 ): Promise<Proposal<DeployedService[]>> {
-  const { files, stack, loaded, variables } = deployment;
-  const change = await prepareStack(app, deployment, running, registry);
-  const { config } = change.real?.release.loaded ?? loaded;
-  const warning = change.real && describeHalfWay(change.real.release.history);
-
-  return {
+  const { files, stack, loaded, variables, settings } = deployment;
+  const { config } = next?.release.loaded ?? loaded;
+  const propose = (change: PreparedChange<DeployedService[]>): Proposal<DeployedService[]> => ({
     change,
-    ...(warning && { warning }),
     changes: (cluster) => deploymentChanges(change.steps, { ...cluster, services: running }, config, stack),
-    forecast: (copy) => planDeployment(deployment, registry, copy, change.real !== undefined),
-    notes: [t('Files: {0}', files.map(shownPath).join(', ')), ...(usesVariables(loaded) ? [variables.title] : [])],
+    forecast: (copy) => planDeployment(deployment, registry, copy, next),
+    notes: [
+      t('Files: {0}', files.map(shownPath).join(', ')),
+      ...(usesVariables(loaded) ? [variables.title] : []),
+      ...describeSettings(settings),
+    ],
+  });
+
+  if (!next) {
+    const change = await prepareSimulated(deployment, running);
+    return { ...propose(change), send: () => deployWithProgress(app, deployment, change) };
+  }
+
+  const change = await prepareRelease(deployment, next);
+  const warning = describeHalfWay(next.release.history);
+  return {
+    ...propose(change),
+    ...(warning && { warning }),
+    send: (plan) => startDeployment(app, deployment, change, plan),
   };
 }
 
@@ -137,7 +140,7 @@ const shownPath = (file: vscode.Uri): string =>
 export function deploymentIntent(app: App, deployment: Deployment): Intent<DeployedService[], DeployResult> {
   const { client, stack, loaded, registryAuth } = deployment;
   const isReal = app.real !== undefined;
-  const title = t('Deploying the stack {0}', stack);
+  const refusedSecrets = new Set<string>();
 
   return {
     question: t('Deploy the stack {0}?', stack),
@@ -146,67 +149,16 @@ export function deploymentIntent(app: App, deployment: Deployment): Intent<Deplo
       const registry = isReal ? await resolveImages(client, imagesOf(loaded.config), registryAuth, signal) : undefined;
       const running = await servicesOfStack(client, stack);
       const prune = deployment.prune ?? (await askPrune(deployment, running));
-      return prune === undefined ? undefined : proposeDeployment(app, { ...deployment, prune }, running, registry);
+      if (prune === undefined) return undefined;
+
+      const decided = { ...deployment, prune };
+      const next = registry && (await makeNextRelease(decided, registry, refusedSecrets));
+      return proposeDeployment(app, decided, running, registry, next);
     },
-    send: (change) => startDeployment(app, client, change, deploymentDialogs(app, deployment, title)),
+    onOutdated: ({ changedSecret }) => changedSecret !== undefined && refusedSecrets.add(changedSecret),
     done(applied) {
-      if (applied.sent.length === 0 && !isCancelled(applied)) throwUnlessComplete(app, applied);
+      throwUnlessSent(app, applied);
       return { stack, services: isComplete(applied) ? applied.result.map(({ name }) => name) : [] };
-    },
-  };
-}
-
-const isCancelled = (applied: AppliedChange): boolean =>
-  applied.failed.length + applied.conflicts.length === 0 && !isComplete(applied);
-
-/** Returns a function that logs and shows each step, in the words of the `docker` command. */
-export function stepReporter({ log }: App, progress: vscode.Progress<{ message: string }>) {
-  return (step: Step): void => {
-    const message = describeStep(step);
-    log.info(message);
-    progress.report({ message });
-  };
-}
-
-/** They say what a stopped deployment has sent, or show the progress until the services run. Both offer the way back. */
-function deploymentDialogs(
-  app: App,
-  { client, stack, registryAuth, onSent, onReady }: Deployment,
-  title: string,
-): EditorDialogs<DeployedService[]> {
-  const revertTo = (saved: ReleaseRecord | undefined) =>
-    saved && (() => rollBack(app, { client, stack, registryAuth }, saved.number));
-
-  return {
-    async showSending(send) {
-      const { applied, saved } = await notifyProgress({ title, cancellable: true }, (progress, signal) =>
-        send({ signal, onStep: stepReporter(app, progress) }),
-      );
-      if (applied.sent.length === 0) return { applied, saved };
-
-      app.model.touchAll();
-      for (const warning of applied.sent.flatMap(({ warnings }) => warnings)) app.log.warn(warning);
-      await onSent();
-
-      if (!isComplete(applied)) {
-        const text = `${t('The deployment of {0} was stopped.', stack)} ${stoppedText(app, applied)}`;
-        const takeBack = takeBackButton(app, revertTo(saved));
-        app.log.warn(text);
-        notifyWithButtons(app.log, isCancelled(applied) ? 'information' : 'error', text, [takeBack]);
-      }
-      return { applied, saved };
-    },
-    follow({ applied, saved }) {
-      const ids = applied.result.map(({ id }) => id);
-      const done =
-        ids.length === 1
-          ? t('The stack {0} is deployed: its service is ready.', stack)
-          : t('The stack {0} is deployed: {1} services are ready.', stack, ids.length);
-      const onRealSwarm = app.real !== undefined && {
-        isThorough: true,
-        failed: t('The deployment of {0} has failed.', stack),
-      };
-      return followChange(app, ids, title, { done, revert: revertTo(saved), ready: onReady, ...onRealSwarm });
     },
   };
 }

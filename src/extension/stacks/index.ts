@@ -22,6 +22,7 @@ import { StackLenses } from './lenses';
 import { openPlace } from './open-place';
 import { StackPlans } from './plan';
 import { choosePlanCluster } from './plan-cluster';
+import { ReleasePages } from './real/release-pages';
 import { remove } from './remove';
 import { runAll } from './run-all';
 import { deployOrUpdate, runHere } from './run-here';
@@ -30,6 +31,7 @@ export function registerStacks(app: App, documents: StackDocuments): void {
   const { context } = app;
   const plans = new StackPlans(app, documents);
   const differences = new StackDifferences(app, documents);
+  const releases = new ReleasePages(app);
   const command = (id: string, run: (call: StackCall, selected: readonly string[]) => Promise<unknown>, opens = true) =>
     vscode.commands.registerCommand(`swarmscope.${id}`, async (argument?: unknown, selection?: unknown) => {
       const call = readCall(argument);
@@ -83,6 +85,7 @@ export function registerStacks(app: App, documents: StackDocuments): void {
   context.subscriptions.push(
     plans,
     differences,
+    releases,
     new StackLenses(app, documents),
     command('deployStack', (call) => deployOrUpdate(app, documents, call)),
     command('runHere', (call) => runHere(app, documents, call)),
@@ -98,6 +101,7 @@ export function registerStacks(app: App, documents: StackDocuments): void {
     command('chooseVariables', choose, false),
     command('choosePlanVariables', (call) => plans.chooseVariables(call)),
     command('showDifferences', (call) => differences.show(call)),
+    command('showReleases', (call) => releases.show(call)),
     command('removeStack', async (call, selected) => {
       let removed = await remove(app, documents, call);
       // Each stack is a change of its own, and declining one skips the rest.

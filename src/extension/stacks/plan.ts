@@ -33,6 +33,8 @@ import type { PlanLayout } from './model/plan-layout';
 import { planPage } from './model/plan-page';
 import { planCluster } from './plan-cluster';
 import { PlanInputs } from './plan-inputs';
+import { makeNextRelease } from './real/release';
+import { connectionOf, readSettings } from './real/settings';
 import { reportWaitIn } from './trial-progress';
 
 /** One file can serve several stacks, and each has its own plan. */
@@ -42,6 +44,7 @@ const loadWritten = async (chosen: ChosenStack, env: StackInputs['variables']['e
   env,
   read,
   loaded: await loadFile(chosen, env, read),
+  cutVariables: [],
 });
 
 type Watcher = Pick<CopyOptions, 'signal' | 'onWait'>;
@@ -70,7 +73,7 @@ export class StackPlans implements vscode.Disposable {
   async run(call: StackCall): Promise<ReturnType<typeof planData> | undefined> {
     // The map shows the guessed name too. Only on a real swarm does the name decide what a deployment replaces.
     const asksName = this.app.real !== undefined && !call.isProgram;
-    const chosen = await chooseStack(this.documents, call, { asksName });
+    const chosen = await chooseStack(this.documents, call, { asksName, connection: connectionOf(this.app) });
     if (!chosen) return undefined;
     const { file, stack } = chosen;
     const target = await planCluster(this.app, !call.isProgram && !call.isForShownSwarm, chosen);
@@ -85,11 +88,14 @@ export class StackPlans implements vscode.Disposable {
     }
     const inputs = new PlanInputs(this.app, this.documents.variables, chosen, variables, target);
     // A page's *Deploy* sends what the plan has read. A comparison reads both of its sides as they are written.
-    const { env, read, loaded } =
+    const { env, read, loaded, cutVariables } =
       target.base === undefined
         ? await loadDeployable(chosen, variables.env, inputs.read)
         : await loadWritten(chosen, variables.env, memoize(inputs.read));
-    const files = { ...chosen, loaded, variables: { ...variables, env }, read, prune: call.prune };
+    const isForConnected = target.name === undefined && target.base === undefined;
+    const settings = isForConnected ? await readSettings(this.app, chosen) : {};
+    const prune = call.prune ?? settings.prune;
+    const files = { ...chosen, loaded, variables: { ...variables, env }, read, cutVariables, settings, prune };
     const title = t('Testing the stack {0} on a copy of the swarm', stack);
     const planned = await notifyProgress({ title, cancellable: true }, async (progress, signal) => {
       const found = await this.#try(files, inputs, call, { signal, onWait: reportWaitIn(progress) });
@@ -133,21 +139,24 @@ export class StackPlans implements vscode.Disposable {
     const client = deploymentClient(app, files);
     const images = imagesOf(loaded.config);
     const deploys = !call.isProgram && !app.readOnly;
+    const sender = { ...call, withRegistryAuth: call.withRegistryAuth ?? files.settings['with-registry-auth'] };
     // A plan that can't be deployed asks nothing, and uses only the logins that the user has already allowed.
     const registryAuth = deploys
-      ? await loginsFor(app, client, images, call)
-      : await loginsFor(app, client, images, { ...call, isProgram: true }).catch(() => () => undefined);
+      ? await loginsFor(app, client, images, sender)
+      : await loginsFor(app, client, images, { ...sender, isProgram: true }).catch(() => () => undefined);
     if (!registryAuth) return undefined;
-
-    const registry = app.real === undefined ? undefined : await resolveImages(client, images, registryAuth, signal);
-    const plan = await planDeployment(files, registry, copy, app.real !== undefined);
-    if (!deploys || signal.aborted || beforeDeploy(loaded).refusal !== undefined) return { plan };
 
     const onSent = () => this.documents.names.remember(files, stack, swarm);
     const deployment: Deployment = { ...files, client, registryAuth, onSent };
+    const isRefused = beforeDeploy(loaded).refusal !== undefined;
+    const registry = app.real === undefined ? undefined : await resolveImages(client, images, registryAuth, signal);
+    const next = registry && !isRefused ? await makeNextRelease(deployment, registry) : undefined;
+    const plan = await planDeployment(files, registry, copy, next);
+    if (!deploys || signal.aborted || isRefused) return { plan };
+
     const running = (cluster.services ?? []).filter(({ Spec }) => Spec.Labels?.[stackLabel] === stack);
     // The plan shows the refusal for which a deployment can't be prepared.
-    const proposal = await proposeDeployment(app, deployment, running, registry).catch(() => undefined);
+    const proposal = await proposeDeployment(app, deployment, running, registry, next).catch(() => undefined);
     return { plan, prepared: proposal && { deployment, proposal, changedFiles: () => inputs.changedFiles() } };
   }
 

@@ -15,8 +15,8 @@ import { takeBackButton } from '../timeline/undo';
 import { endCommand, showsSteps } from '../ui/ending';
 import type { StackCall } from './call';
 import { chooseStack } from './choose-stack';
-import { stepReporter } from './deployment';
 import { snapshotStack } from './restore';
+import { stepReporter } from './send-deployment';
 
 /**
  * A network can't be removed until its last container has left. These are the number of retries and their delay in
@@ -51,13 +51,13 @@ export async function remove(
     question: t('Remove the stack {0}?', stack),
     button: t('Remove'),
     async prepare() {
-      const change = await prepareChange(client, write);
-      return { ...requestsProposal({ ...change, wholeStack: stack }), warning: removalWarning(change.steps) };
+      const change = { ...(await prepareChange(client, write)), wholeStack: stack };
+      const send = async () =>
+        vscode.window.withProgress(where, (progress) =>
+          applyChange(client, change, { pause, onStep: stepReporter(app, progress) }),
+        );
+      return { ...requestsProposal(change), warning: removalWarning(change.steps), send };
     },
-    send: async (change) =>
-      vscode.window.withProgress(where, (progress) =>
-        applyChange(client, change, { pause, onStep: stepReporter(app, progress) }),
-      ),
     done(applied) {
       app.model.touchAll();
       throwUnlessComplete(app, applied);

@@ -16,6 +16,7 @@ import type { DeployResult } from './deploy';
 import { deploy } from './deploy';
 import type { StackOrigin } from './files';
 import { baseName, loadDeployable, pathOfUri, throwRefusal } from './files';
+import { connectionOf } from './real/settings';
 import { askInForm } from './run-form/panel';
 
 /**
@@ -94,7 +95,7 @@ export async function deployOrUpdate(
   documents: StackDocuments,
   call: StackCall,
 ): Promise<DeployResult | undefined> {
-  const chosen = await chooseStack(documents, call, { asksName: false });
+  const chosen = await chooseStack(documents, call, { asksName: false, connection: connectionOf(app) });
   if (!chosen) return undefined;
   const { file, stack, declared } = chosen;
   const isHere = app.real === undefined && !call.isProgram && isRunning(app, stack);

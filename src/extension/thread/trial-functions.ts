@@ -22,9 +22,12 @@ import { repairInFiles } from '../preview/model/repair-files';
 import { restoreFromHead } from '../preview/model/restore';
 import { tryPreview } from '../preview/model/try-preview';
 import { layOutPlan } from '../stacks/model/plan-layout';
+import { awaitRelease } from '../stacks/real/model/await-release';
+import { listReleasesOfStack, planRelease, planReleaseRollback, unpackHistory } from '../stacks/real/model/releases';
 
 /** The functions that the worker thread for plans and forecasts can run, by name. */
 export const trialFunctions = {
+  awaitRelease,
   convertForEditor,
   copySwarm,
   expectedAnswers,
@@ -32,10 +35,13 @@ export const trialFunctions = {
   fullReport,
   layOutPlan,
   listBases,
+  listReleasesOfStack,
   locateBase,
   openProject,
   planAgainstCommit,
   planForPage,
+  planRelease,
+  planReleaseRollback,
   probeCopy,
   recordImages,
   rehearse,
@@ -49,6 +55,7 @@ export const trialFunctions = {
   tryLiveRepair,
   tryPreview,
   tryUpdate,
+  unpackHistory,
   whatIf,
   withTriedRepairs,
 };

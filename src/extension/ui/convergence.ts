@@ -1,10 +1,9 @@
 import * as vscode from 'vscode';
 import type { Service } from '../../api';
 import { EngineApiError, isRefusal } from '../../client/transport';
-import type { WaitOutcome } from '../../deploy/deploy';
 import type { SentStep } from '../../trials/run/prepared/apply';
 import { isSameValue } from '../../trials/run/prepared/edits';
-import type { Followed, FollowOptions, FollowResult } from '../../views/model/follow';
+import type { Followed, FollowResult } from '../../views/model/follow';
 import { followServices } from '../../views/model/follow';
 import { t } from '../../views/model/l10n';
 import { fingerprintOf, offersRollback, rollbackLabel } from '../../views/model/rollback';
@@ -36,13 +35,11 @@ export async function converge(app: App, ids: readonly string[], { isRollback }:
   if (ending.outcome === 'failed' || (ending.outcome === 'rolled back' && !isRollback)) throw new Error(ending.text);
 }
 
-export interface ProgressOptions extends Pick<FollowOptions, 'isThorough'> {
+export interface ProgressOptions {
   /** The message for a complete change. Without one, its success causes no notification. */
   readonly done?: string | undefined;
   /** The steps that `done` speaks of. It is shown only while the swarm has them. */
   readonly sent?: readonly SentStep[];
-  /** The first sentence after a failure. With it, the notification is an error, which stays until it is closed. */
-  readonly failed?: string;
   /** Takes the change back on a real swarm. */
   readonly revert?: (() => Promise<unknown>) | undefined;
   /** True if the user requested the rollback, so that it doesn't count as a failure. */
@@ -50,14 +47,6 @@ export interface ProgressOptions extends Pick<FollowOptions, 'isThorough'> {
   /** Called as soon as all tasks run, in place of the success message. */
   readonly ready?: (() => void) | undefined;
 }
-
-export interface FollowedChange {
-  readonly outcome: WaitOutcome;
-  /** Shows the outcome's notification. */
-  readonly report: () => void;
-}
-
-const abandoned: FollowedChange = { outcome: 'abandoned', report() {} };
 
 const activeChanges = new Set<{ readonly ids: readonly string[]; readonly abort: AbortController; text: string }>();
 let showInView = (_text: string): void => {};
@@ -73,18 +62,6 @@ export function showConvergence(app: App, id: string, title: string): void {
 
 /** Shows a change's progress in the Services view and the status bar. Only its outcome may cause a notification. */
 export function showProgress(app: App, ids: readonly string[], title: string, options: ProgressOptions = {}): void {
-  followChange(app, ids, title, options)
-    .then(({ report }) => report())
-    .catch((error: unknown) => showError(app.log, error));
-}
-
-/** Like `showProgress`, for a caller that needs the outcome before the user gets it. */
-export function followChange(
-  app: App,
-  ids: readonly string[],
-  title: string,
-  options: ProgressOptions,
-): Promise<FollowedChange> {
   // A new change to the same services supersedes the earlier one.
   for (const other of activeChanges) if (other.ids.every((id) => ids.includes(id))) other.abort.abort();
   const own = { ids, abort: watchHistory(app), text: title };
@@ -102,15 +79,8 @@ export function followChange(
       progress.report({ message });
       show();
     };
-    const { isThorough } = options;
     const follow = (untilRunning: boolean) =>
-      followServices(client, app.model, ids, {
-        sickTimeout: sickTimeouts.person,
-        untilRunning,
-        isThorough,
-        signal,
-        report,
-      });
+      followServices(client, app.model, ids, { sickTimeout: sickTimeouts.person, untilRunning, signal, report });
 
     let ending = await follow(options.ready !== undefined);
     if (options.ready && ending.outcome === 'ready' && !signal.aborted) {
@@ -128,21 +98,12 @@ export function followChange(
     const { harmAfterChange } = await import('../doctor/after-change');
     return { ...ending, broken: `${broken} ${await harmAfterChange(app, ids, signal)}`.trim() };
   });
-  return Promise.resolve(vscode.window.withProgress({ location: { viewId: 'swarmscope.services' } }, () => ended))
-    .then(
-      (ending): FollowedChange => {
-        if (signal.aborted) return abandoned;
-
-        const report = () => reportOutcome(app, ids, ending, options, takeBack);
-        if (ending.outcome === 'unknown') return { outcome: 'unchecked', report };
-        return { outcome: isComplete(ending, options.isRollback) && !ending.broken ? 'well' : 'failed', report };
-      },
-      (error: unknown) => {
-        // Ignore the error if the service was removed or the editor switched swarms.
-        if (signal.aborted || (isRefusal(error) && error.status === 404)) return abandoned;
-        throw error;
-      },
-    )
+  Promise.resolve(vscode.window.withProgress({ location: { viewId: 'swarmscope.services' } }, () => ended))
+    .then((ending) => signal.aborted || reportOutcome(app, ids, ending, options, takeBack))
+    .catch((error: unknown) => {
+      // Ignore the error if the service was removed or the editor switched swarms.
+      if (!signal.aborted && !(isRefusal(error) && error.status === 404)) void showError(app.log, error);
+    })
     .finally(() => {
       own.abort.abort();
       activeChanges.delete(own);
@@ -168,7 +129,7 @@ function reportOutcome(
   app: App,
   ids: readonly string[],
   { outcome, text = '', service, seen, broken }: Followed & { readonly broken: string },
-  { done, sent = [], failed, isRollback, ready }: ProgressOptions,
+  { done, sent = [], isRollback, ready }: ProgressOptions,
   takeBack: Button | undefined,
 ): void {
   if (isComplete({ outcome }, isRollback)) {
@@ -185,10 +146,9 @@ function reportOutcome(
 
   // Docker's own rollback is the way back from a single update, also on a real swarm.
   const rollsBack = done === undefined && outcome === 'failed' && offersRollback(service);
-  const isError = failed !== undefined && outcome !== 'unknown';
   endCommand(app, {
-    severity: isError ? 'error' : 'warning',
-    text: isError ? `${failed} ${text}` : text,
+    severity: 'warning',
+    text,
     isTrue: showsSpecs([service]),
     buttons: [...repairButtons(app, service), rollsBack ? rollbackButton(service) : takeBack],
   });
@@ -202,12 +162,17 @@ function serviceButton({ ID, Spec }: Service, label: string, command: string, ta
 const rollbackButton = (service: Service): Button =>
   serviceButton(service, rollbackLabel(service), 'rollbackService', fingerprintOf(service.PreviousSpec));
 
-function repairButtons({ model }: App, service: Service): (Button | false)[] {
+/** Returns false if no task of the service has had a container. */
+export function logsButton({ model }: App, service: Service): Button | false {
   const hasLogs = model.objects.tasksOfService(service.ID).some(({ Status }) => Status.ContainerStatus?.ContainerID);
-  const meant = model.health.of(service.ID)?.suggestedImage;
+  return hasLogs && serviceButton(service, t('Show Logs'), 'showLogs');
+}
+
+function repairButtons(app: App, service: Service): (Button | false)[] {
+  const meant = app.model.health.of(service.ID)?.suggestedImage;
 
   return [
-    hasLogs && serviceButton(service, t('Show Logs'), 'showLogs'),
+    logsButton(app, service),
     meant
       ? serviceButton(service, t('Use {0}…', meant), 'updateImage', meant)
       : serviceButton(service, t('Update Service…'), 'updateService'),

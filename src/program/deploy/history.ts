@@ -1,16 +1,13 @@
 // `swarmscope history`: lists the releases of a stack, with what each has changed. It only reads.
 import { messageOf } from '../../api/errors';
 import { readSavedStates } from '../../client/node/deployment-files';
-import type { History } from '../../deploy/history';
 import { readHistory } from '../../deploy/history';
-import { findOpenRecord } from '../../deploy/recording';
+import type { ListedRelease } from '../../deploy/list-releases';
+import { listReleases } from '../../deploy/list-releases';
 import { english } from '../../formats/message';
 import { escapeCiCommands, formatJson, oneLine } from '../../formats/one-line';
 import { describeFields } from '../../stack/change/field-text';
 import type { ServiceChange } from '../../stack/compare/compare-stack';
-import type { ReleaseRecord } from '../../stack/releases/record';
-import { runsRelease } from '../../stack/releases/state';
-import { compareStates, describeCommit, describeTime } from '../../stack/releases/words';
 import { withoutPrivateValues } from '../../stack/snapshot/private-values';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { printHelp } from '../options/help';
@@ -49,42 +46,14 @@ export async function history(args: readonly string[]): Promise<number> {
   }
 }
 
-type Listed = ReturnType<typeof listReleases>[number];
+const toJson = ({ words: _, ...release }: ListedRelease) => release;
 
-/** The newest comes first. The changes of a release are unknown if the one before it is gone. */
-function listReleases({ stack, cluster, records, state }: History, showValues: boolean) {
-  const open = findOpenRecord(cluster, stack, Date);
-  const resultOf = (record: ReleaseRecord) => {
-    if (open && record === records.at(-1)) return 'sending';
-    return record.result === 'sending' ? 'unfinished' : record.result;
-  };
-
-  const listed = records.map((record, at) => {
-    const { number, time, sender, commit, restores, services } = record;
-    const before = records[at - 1]?.number === number - 1 ? records[at - 1] : undefined;
-    return {
-      number,
-      time,
-      sender,
-      commit: commit && { hash: commit.hash, hasEdits: commit.hasEdits },
-      restores,
-      result: resultOf(record),
-      isRunning: at === records.length - 1 && runsRelease(state, record),
-      changes: before || number === 1 ? compareStates(before?.services ?? [], services, showValues) : undefined,
-      words: [describeTime(record), sender, describeCommit(record)],
-    };
-  });
-  return listed.reverse();
-}
-
-const toJson = ({ words: _, ...release }: Listed) => release;
-
-const resultWords: Partial<Record<Listed['result'], string>> = {
+const resultWords: Partial<Record<ListedRelease['result'], string>> = {
   found: 'made by another tool',
   sent: 'sent, result unseen',
 };
 
-function toText(releases: readonly Listed[]): string {
+function toText(releases: readonly ListedRelease[]): string {
   const lines = releases.flatMap(({ number, words, result, restores, isRunning, changes }) => {
     const marks = [
       resultWords[result] ?? result,

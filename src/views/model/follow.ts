@@ -16,14 +16,10 @@ import { joinDescription } from './rows/rows';
 const pollInterval = 200;
 /** The wait for services ends if no new task starts running for this many milliseconds of the cluster's clock. */
 const stallTimeout = 10 * 60_000;
-/** In a thorough wait, a task without a health check has to run for this many milliseconds. */
-const minUptime = 30_000;
 
 export interface FollowOptions {
   /** True to stop when all tasks first run, without the verification period. */
   readonly untilRunning?: boolean;
-  /** True to wait as `doctor --wait` does: for tasks to last, and for a one-shot service to complete. */
-  readonly isThorough?: boolean | undefined;
   /**
    * The time for which unhealthy services may recover before the wait fails, in milliseconds of the cluster's clock.
    * One service may just be waiting for another.
@@ -54,12 +50,10 @@ export async function followServices(
   client: EngineClient,
   model: ClusterModel,
   ids: readonly string[],
-  { untilRunning, isThorough, sickTimeout, signal, report }: FollowOptions,
+  { untilRunning, sickTimeout, signal, report }: FollowOptions,
 ): Promise<Followed> {
   if (ids.length === 0) return { outcome: 'ready', seen: [] };
-  // Without `sickTimeout`, a crashing service gets the time that its dependencies need.
-  const limits = isThorough ? { minUptime, awaitsOneShots: true } : { sickTimeout };
-  const watch = new DeploymentWatch({ ...limits, followsRollback: true, judge: quickStateOf });
+  const watch = new DeploymentWatch({ sickTimeout, followsRollback: true, judge: quickStateOf });
   let best = { done: -1, at: 0 };
   for (; !signal?.aborted; await new Promise((done) => setTimeout(done, pollInterval))) {
     const [services, clock] = await Promise.all([

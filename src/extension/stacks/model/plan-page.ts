@@ -171,7 +171,7 @@ function resultParts(
 const changesSection = (rows: readonly string[]) =>
   section(t('Changes'), rows.length, `<table class="changes">${rows.join('')}</table>`);
 
-function htmlPage(title: string, parts: readonly string[], nonce: string, isOutdated = false): string {
+export function htmlPage(title: string, parts: readonly string[], nonce: string, isOutdated = false): string {
   return `<!DOCTYPE html>
 <html lang="en">
 <head>
@@ -213,7 +213,7 @@ function preparedRow({ kind, name, change, fields }: Change, plan: JudgedPlan | 
   return [changeRow({ change, kind: kind.slice(0, -1), name, effect, fields: texts })];
 }
 
-function changeRow({ change, kind, name, effect, fields }: ChangeRow): string {
+export function changeRow({ change, kind, name, effect, fields }: ChangeRow): string {
   const word = { create: t('new'), update: t('changed'), remove: t('removed'), none: '' }[change];
   const parts = change === 'update' && effect ? [...fields, effect] : fields;
   return `<tr class="${change}"><td aria-hidden="true">${signs[change]}</td><td>${htmlText(word)}</td><td>${kind}</td><td><code>${htmlText(name)}</code></td><td class="quiet">${parts.map(htmlText).join('<br>')}</td></tr>`;
@@ -233,5 +233,5 @@ function lastEvent({ tasks }: PlannedRollout): number {
   return Math.max(0, ...tasks.flatMap(({ states, stopAt = 0 }) => [stopAt, states.at(-1)?.at ?? 0]));
 }
 
-const button = (href: string, text: string, kind = ''): string =>
+export const button = (href: string, text: string, kind = ''): string =>
   `<a class="button ${kind}" role="button" href="${htmlText(href)}">${htmlText(text)}</a>`;

@@ -23,6 +23,12 @@ pre { white-space: pre-wrap; overflow-wrap: anywhere; }
 .mark { white-space: nowrap; font-size: .9em; padding: 0 6px; border: 1px solid; border-radius: 8px; color: var(--vscode-errorForeground); }
 .mark.warning { color: var(--vscode-editorWarning-foreground); }
 .mark.doubt, .mark.accepted, .mark.note, .outdated .mark { color: var(--vscode-descriptionForeground); }
+.mark.passed { color: var(--vscode-gitDecoration-addedResourceForeground); }
+.mark.current { color: var(--vscode-textLink-foreground); }
+.release { padding: 12px 0; border-top: 1px solid var(--vscode-panel-border); }
+.release header { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: 8px; }
+.release h2 { margin: 0; }
+.release .mark { margin-left: 4px; font-size: .8em; font-weight: 400; }
 .problem { margin: 12px 0; padding: 2px 0 2px 12px; border-left: 3px solid var(--vscode-editorWarning-foreground); overflow-wrap: anywhere; }
 .problem.bad-edge { border-color: var(--vscode-errorForeground); }
 .problem.quiet-edge { border-color: var(--vscode-descriptionForeground); }
