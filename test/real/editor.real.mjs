@@ -129,7 +129,7 @@ export default async function test(swarm, step, workbench) {
     await workbench.row('Services', /^site\s*2\/2/);
     await workbench.notification('0 of 1 services are ready');
     await workbench.shot('waiting');
-    await workbench.notification('The stack blog is deployed');
+    await awaitResult(workbench, 'The stack blog is deployed');
     await workbench.shot('deployed');
     const ours = JSON.parse(await inspect('blog_site', '{{json .Spec}}'));
     await swarm.deploy('blog', blog);
@@ -137,8 +137,9 @@ export default async function test(swarm, step, workbench) {
   });
 
   await step('a failed deployment names its cause', () => deployMissingFolder(workbench));
-  await step('the list of releases takes it back, although the manager hangs during the wait', () =>
-    rollBackFromList(swarm, workbench),
+  await step('the list of releases offers the way back', () => rollBackFromList(workbench));
+  await step('the rollback gets its result, although the manager hangs during the wait', () =>
+    outlastManager(swarm, workbench),
   );
   await step("the map's green and red arrows agree with a real task's requests", () => compareArrows(swarm, workbench));
   await step("the DNS panel's repair lets a real task reach a service by its short name", () =>
@@ -153,6 +154,12 @@ async function shotInBothThemes(workbench, name) {
   await workbench.themeOfShots('dark');
 }
 
+/** A wait may last longer than the workbench's usual timeout. */
+async function awaitResult(workbench, text) {
+  await workbench.until(async () => (await workbench.notifications()).some((one) => one.includes(text)), text, 120_000);
+  return workbench.notification(text);
+}
+
 async function deployMissingFolder(workbench) {
   const broken = blog.replace('hello}', 'hi, API_TOKEN: Zq7xKv9w}\n    volumes: [/srv/missing:/data]');
   fs.writeFileSync(path.join(workbench.folder, 'blog-stack.yml'), broken);
@@ -163,13 +170,13 @@ async function deployMissingFolder(workbench) {
   await shotInBothThemes(workbench, 'details');
   await details.locator('a:text-is("Deploy")').click();
 
-  const failure = await workbench.notification('The deployment of blog has failed');
+  const failure = await awaitResult(workbench, 'The deployment of blog has failed');
   assert.match(await failure.innerText(), /\/srv\/missing.*Roll Back to Release 1/s);
   await shotInBothThemes(workbench, 'failed');
   await workbench.clearNotifications();
 }
 
-async function rollBackFromList(swarm, workbench) {
+async function rollBackFromList(workbench) {
   await workbench.rowAction('Services', /^blog/, 'Show Releases');
   const page = await workbench.webview('.release');
   const listed = await page.locator('main').innerText();
@@ -183,16 +190,14 @@ async function rollBackFromList(swarm, workbench) {
   await workbench.shot('rollback');
   await workbench.dialog(question, 'Roll Back');
   await workbench.notification('services are ready');
+}
 
+async function outlastManager(swarm, workbench) {
   const [manager] = swarm.nodes;
   await manager.freeze();
   await workbench.notification('keeps waiting').finally(() => manager.thaw());
   await workbench.shot('hanging');
-  await workbench.until(
-    async () => (await workbench.notifications()).includes('The stack blog is back at release 1.'),
-    'the result of the rollback',
-    120_000,
-  );
+  await awaitResult(workbench, 'The stack blog is back at release 1');
   await workbench.webview('.release:has-text("Release 3 succeeded")');
   await shotInBothThemes(workbench, 'rolled-back');
 

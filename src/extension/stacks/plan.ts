@@ -148,10 +148,11 @@ export class StackPlans implements vscode.Disposable {
 
     const onSent = () => this.documents.names.remember(files, stack, swarm);
     const deployment: Deployment = { ...files, client, registryAuth, onSent };
-    const isRefused = beforeDeploy(loaded).refusal !== undefined;
     const registry = app.real === undefined ? undefined : await resolveImages(client, images, registryAuth, signal);
-    const next = registry && !isRefused ? await makeNextRelease(deployment, registry) : undefined;
+    // Files that make no release still get a plan, and its *Deploy* then says why.
+    const next = registry && (await makeNextRelease(deployment, registry).catch(() => undefined));
     const plan = await planDeployment(files, registry, copy, next);
+    const isRefused = beforeDeploy(loaded).refusal !== undefined || (registry !== undefined && !next);
     if (!deploys || signal.aborted || isRefused) return { plan };
 
     const running = (cluster.services ?? []).filter(({ Spec }) => Spec.Labels?.[stackLabel] === stack);

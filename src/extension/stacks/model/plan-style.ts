@@ -23,7 +23,7 @@ pre { white-space: pre-wrap; overflow-wrap: anywhere; }
 .mark { white-space: nowrap; font-size: .9em; padding: 0 6px; border: 1px solid; border-radius: 8px; color: var(--vscode-errorForeground); }
 .mark.warning { color: var(--vscode-editorWarning-foreground); }
 .mark.doubt, .mark.accepted, .mark.note, .outdated .mark { color: var(--vscode-descriptionForeground); }
-.mark.passed { color: var(--vscode-gitDecoration-addedResourceForeground); }
+.mark.passed { color: var(--vscode-charts-green); }
 .mark.current { color: var(--vscode-textLink-foreground); }
 .release { padding: 12px 0; border-top: 1px solid var(--vscode-panel-border); }
 .release header { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: 8px; }

@@ -21,7 +21,6 @@ import { EventEmitter, editor, Uri } from '../../testing/fake-editor';
 import { trials } from '../../thread/trials';
 import { deploy } from '../deploy';
 import { StackPlans } from '../plan';
-import { PlanInputs } from '../plan-inputs';
 import { ReleasePages } from './release-pages';
 
 const user = vi.hoisted(() => ({
@@ -346,7 +345,6 @@ it('a context chooses among the stacks of a file, and a stack of another swarm i
 });
 
 it('Deploy and Plan follow the project’s prune and resolve-image, and a program’s argument overrides them', async () => {
-  vi.spyOn(PlanInputs.prototype, 'follow').mockImplementation(() => {});
   write(
     'swarmscope.yml',
     'stacks: {own: stack.yml}\nswarms: {main: {context: prod, prune: true, resolve-image: never}}',
@@ -361,6 +359,15 @@ it('Deploy and Plan follow the project’s prune and resolve-image, and a progra
   expect(plan?.services).toContainEqual(expect.objectContaining({ service: 'own_old', change: 'remove' }));
   await release(undefined, web());
   expect(await servicesOf('own')).toEqual(['own_web']);
+});
+
+it('a damaged record stops Deploy, but not Plan', async () => {
+  const Labels = { 'com.docker.stack.namespace': 'torn', 'swarmscope.release': '1' };
+  await engine.configs.create({ Name: 'torn.release.1', Data: btoa('junk'), Labels });
+  await expect(start('torn', web())).rejects.toThrow('torn.release.1');
+
+  const call = { file: write('stack.yml', web()), stack: 'torn', isProgram: true };
+  expect((await new StackPlans(editorApp, documents).run(call))?.services).toHaveLength(1);
 });
 
 it('with failure-action, a failed release is rolled back without a question, also for a program', async () => {

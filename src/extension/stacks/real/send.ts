@@ -50,8 +50,9 @@ export interface SentRelease extends EndedRelease {
   readonly isSuperseded: boolean;
 }
 
-/** The newest run of each stack. */
-const newestRuns = new Map<string, symbol>();
+let runCount = 0;
+/** The number of the last run that has written to each stack. */
+const lastWriters = new Map<string, number>();
 const listeners = new Set<(stack: string) => void>();
 
 /** Calls the listener whenever the editor has recorded a release or its result. */
@@ -67,7 +68,7 @@ export async function sendRelease(app: App, change: ReleaseChange, sending: Send
   const tellListeners = () => {
     for (const listener of listeners) listener(stack);
   };
-  const run = Symbol(stack);
+  const run = ++runCount;
   const left = new AbortController();
   const switching = app.onWillSwitch(() => left.abort());
   let awaited: SentRelease['awaited'];
@@ -79,15 +80,13 @@ export async function sendRelease(app: App, change: ReleaseChange, sending: Send
 
     return deployRelease({ ...session, alwaysWaits: Boolean(settings.url?.length) }, release, change, {
       signal,
-      onRecorded() {
-        newestRuns.set(stack, run);
-        tellListeners();
-      },
+      onRecorded: tellListeners,
       onStep(step) {
         app.log.info(describeStep(step));
         report(describeStep(step));
       },
       async onSent(applied) {
+        if (applied.sent.length > 0) lastWriters.set(stack, run);
         for (const warning of applied.sent.flatMap(({ warnings }) => warnings)) app.log.warn(warning);
         app.model.touchAll();
         tellListeners();
@@ -106,7 +105,7 @@ export async function sendRelease(app: App, change: ReleaseChange, sending: Send
     tellListeners();
   });
 
-  const isSentAgain = ended.record !== undefined && newestRuns.get(stack) !== run;
+  const isSentAgain = (lastWriters.get(stack) ?? 0) > run;
   return { ...ended, awaited, isSuperseded: left.signal.aborted || isSentAgain };
 }
 
