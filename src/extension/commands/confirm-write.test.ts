@@ -119,9 +119,8 @@ vi.mock('../ui/convergence', () => ({
   showProgress: (...args: { revert?: never }[]) => (editor.revert = args[3]?.revert),
   showConvergence() {},
 }));
-vi.mock('../stacks/real/model/await-release', () => ({
-  awaitRelease: async () => ({ outcome: 'well', findings: [] }),
-}));
+const wellStack = { outcome: 'well', findings: [] };
+vi.mock('../stacks/real/model/await-release', () => ({ awaitRelease: async () => wellStack }));
 vi.mock('../cluster/logins', () => ({ loginsFor: async () => () => undefined }));
 vi.mock('../documents/events', () => ({ EventChannel: class {} }));
 vi.mock('../documents/explanation', () => ({ ExplanationDocuments: class {} }));
@@ -146,11 +145,9 @@ const model = new ClusterModel(client);
 const app = {
   connections: noConnections,
   ...{ real: 'prod', client, model, start: async () => {}, session: { clientForCommand: () => client } },
-  ...{
-    context: { subscriptions: [], workspaceState: { get() {} } },
-    onWillSwitch: () => ({ dispose() {} }),
-    log: { info() {}, warn() {} },
-  },
+  context: { subscriptions: [], workspaceState: { get() {} } },
+  onWillSwitch: () => ({ dispose() {} }),
+  log: { info() {}, warn() {} },
 } as unknown as App;
 const thread = trials as unknown as {
   run(name: string, options: { signal: AbortSignal }, ...more: unknown[]): Promise<unknown>;
@@ -501,14 +498,6 @@ it('Enter sends a harmless change, and opens the details of a harmful one, whose
   expect(await eventsOf(pressOnPage)).toEqual(['write']);
   expect((await specOf('own')).Mode).toEqual({ Replicated: { Replicas: 0 } });
   expect(editor.revert).toBeDefined();
-});
-
-it('a registry without an answer is harm in the forecast, and the services keep their digests', async () => {
-  const before = await specOf('two_a');
-  onRequest = ({ path }) => path.startsWith('/distribution') && Promise.reject(new Error('i/o timeout'));
-  expect(await eventsOf(deployFile('two', `${pair('1.25')}, d: {image: redis}`), accept)).toEqual(written);
-  expect(editor.detail).toMatch(/✗ .*nginx:1\.25.*i\/o timeout/);
-  expect(await specOf('two_a')).toEqual(before);
 });
 
 it('a command called by a program writes to a real swarm without a forecast', async () => {

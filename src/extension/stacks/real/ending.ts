@@ -40,7 +40,7 @@ function describeFailure(sent: SentRelease): string[] {
   ];
 }
 
-const openEnd = /[^.!?。]$/;
+const openEnd = /[^.!?\u3002]$/;
 const endSentence = (text: string): string => text.replace(openEnd, '$&.');
 
 function describeUnchecked({ awaited }: SentRelease): string[] {

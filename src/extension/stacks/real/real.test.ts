@@ -256,6 +256,16 @@ it('the dialog warns before the files undo a hotfix, unless they have taken it o
   expect(user.dialog).toMatch(/^[^✗]*Deploy \| Show Details$/s);
 });
 
+it('a registry without an answer is harm in the dialog, and the service keeps its digest', async () => {
+  await release('build', web());
+  const before = await containerOf('build_web');
+
+  onRequest = ({ path }) => path.startsWith('/distribution') && Promise.reject(new Error('i/o timeout'));
+  await release('build', web('deploy: {replicas: 2}'));
+  expect(user.dialog).toMatch(/✗ .*nginx:1\.27.*i\/o timeout/);
+  expect(await containerOf('build_web')).toEqual(before);
+});
+
 const withVolume = (name: string, comment = '') => `services:
   db:
     image: redis:7
