@@ -171,7 +171,8 @@ async function deployMissingFolder(workbench) {
   await details.locator('a:text-is("Deploy")').click();
 
   const failure = await awaitResult(workbench, 'The deployment of blog has failed');
-  assert.match(await failure.innerText(), /\/srv\/missing.*Roll Back to Release 1/s);
+  assert.match(await failure.innerText(), /bind mount of \/srv\/missing, which doesn't exist/);
+  await failure.getByText('Roll Back to Release 1').waitFor();
   await shotInBothThemes(workbench, 'failed');
   await workbench.clearNotifications();
 }
