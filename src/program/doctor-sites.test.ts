@@ -2,7 +2,8 @@ import { once } from 'node:events';
 import * as http from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
-import { askSite, parseSiteUrl, resolveOnSite, watchSites } from './doctor-sites';
+import { askSite, resolveOnSite, watchSites } from '../deploy/sites';
+import { parseSiteUrl } from './doctor-sites';
 
 async function serve(listener: http.RequestListener): Promise<URL> {
   const server = http.createServer(listener).listen(0, '127.0.0.1');

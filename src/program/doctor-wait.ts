@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Service } from '../api';
 import type { EngineClient } from '../client/engine-client';
+import { watchSites } from '../deploy/sites';
 import type { WaitSettings } from '../deploy/wait';
 import { awaitStack } from '../deploy/wait';
 import type { SwarmProblem } from '../diagnosis';
@@ -16,7 +17,6 @@ import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import type { JudgedSwarm } from '../trials/doctor/judged';
 import { progressOf } from '../trials/doctor/wait';
-import { watchSites } from './doctor-sites';
 import { paletteOf } from './palette';
 import type { OutputValues } from './passed-on';
 import { isPassedOn } from './passed-on';

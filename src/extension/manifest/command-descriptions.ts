@@ -64,6 +64,7 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
     chooseVariables: 'Chooses where the variables of a stack file get their values.',
     choosePlanVariables: 'Chooses where the variables get their values in a plan.',
     showDifferences: 'Shows where a running stack differs from its file.',
+    showReleases: 'Lists the releases of a stack on a real swarm, and rolls back to one of them.',
     removeStack: 'Removes a running stack, as `docker stack rm` does.',
     openStackFile: 'Opens the file of a running stack.',
     nameStack: 'Sets the name under which a stack file is deployed.',

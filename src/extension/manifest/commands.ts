@@ -176,6 +176,7 @@ export const commands = {
     icon: 'diff',
     palette: whenStacksRun,
   },
+  showReleases: { title: ['Show Releases', '显示发布记录'], icon: 'history', palette: false },
   removeStack: { title: ['Remove Stack', '移除堆栈'], icon: 'trash', changes: 'swarm', palette: whenStacksRun },
   openStackFile: { title: ['Open Stack File', '打开堆栈文件'], icon: 'go-to-file', palette: false },
   nameStack: {
