@@ -2,10 +2,10 @@
 import type { EndedRelease, Session } from '../../deploy/deploy';
 import { isOutdatedPlan } from '../../deploy/recording';
 import type { FileRelease } from '../../deploy/release';
+import { askSite } from '../../deploy/sites';
 import { defaultGate } from '../../problems/gate';
 import { SharedReading } from '../../trials/doctor/shared-reading';
 import type { JudgedPlan } from '../../trials/plan/plan';
-import { askSite } from '../doctor-sites';
 import { describeError } from '../engine-error';
 import { printError } from '../usage';
 import { getConsent } from './consent';
