@@ -190,10 +190,8 @@ async function addVisitors(plan: JudgedPlan | undefined, cluster: ClusterView | 
 
   const { withSwarm } = await import('./real-swarm');
   const { addHostsInUse } = await import('../trials/analysis/hosts-in-use');
-  const swarm = { ...cluster, now: Date.parse(cluster.time ?? '') || Date.now() };
-  const asked = url.map((address) => new URL(address).hostname);
   return withSwarm({ context, host }, (client) =>
-    addHostsInUse(plan, { swarm, asked, gate, readLogs: new LogReader(client).readAll }),
+    addHostsInUse(plan, { cluster, urls: url, gate, readLogs: new LogReader(client).readAll }),
   );
 }
 

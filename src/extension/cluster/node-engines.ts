@@ -17,7 +17,7 @@ async function allowJumpThrough(state: vscode.Memento, host: string, isAllowed: 
 }
 
 /** Asks whether Swarmscope may jump through the connected manager, and remembers a yes. */
-async function askForJump({ context, realHost, real }: App): Promise<boolean> {
+export async function askForJump({ context, realHost, real }: App): Promise<boolean> {
   if (realHost === undefined) return false;
 
   const allow = t('Connect Through the Manager');

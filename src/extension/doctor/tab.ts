@@ -1,6 +1,5 @@
 import * as vscode from 'vscode';
 import { readObservation } from '../../diagnosis';
-import { withoutPrivateData } from '../../diagnosis/passed-on';
 import type { ProbeResult } from '../../diagnosis/probe/probe';
 import { announcementOf, planProbe, probe, probeableNetworks } from '../../diagnosis/probe/probe';
 import { LeftBehind } from '../../diagnosis/probe/temporary';
@@ -8,13 +7,10 @@ import type { Message } from '../../formats/message';
 import { LogReader } from '../../observation/logs';
 import type { ExaminedSwarm } from '../../rules/in-swarm';
 import { readCluster } from '../../stack/snapshot/read-swarm';
-import { judgeSwarm } from '../../trials/doctor/judged';
 import { readForReport } from '../../trials/doctor/read-for-report';
 import type { Examination } from '../../trials/doctor/report';
 import { listOpenServers, withListeners, withProbe, withWhatIf } from '../../trials/doctor/report';
 import type { WhatIf } from '../../trials/doctor/what-if';
-import { reportMarkdown } from '../../trials/report/markdown';
-import { reportOfSwarm } from '../../trials/report/of-swarm';
 import { outageTexts } from '../../views/model/connection';
 import { t } from '../../views/model/l10n';
 import { pageHtml } from '../../views/page-html';
@@ -162,7 +158,7 @@ export class DoctorTab implements Tab {
         return (
           results &&
           vscode.commands.executeCommand(remedyCommand, {
-            copy: reportMarkdown(reportOfSwarm(judgeSwarm(withoutPrivateData(this.#report!, results.swarm)))),
+            copy: await trials.run('reportToCopy', this.#report!, results.swarm),
           })
         );
     }

@@ -89,7 +89,7 @@ export function planDeployment(
     withRegistryAuth: true,
     translations: vscode.l10n.bundle,
   };
-  return next ? planNextRelease(inputs, next) : trials.run('planForPage', inputs);
+  return next ? planNextRelease(inputs, next, settings.url ?? []) : trials.run('planForPage', inputs);
 }
 
 /** The simulation deploys as Docker does, and needs no release, because it can go back in time. */

@@ -17,6 +17,7 @@ import { planAgainstCommit } from '../analysis/model/commit';
 import { listBases, locateBase } from '../analysis/model/git';
 import { planForPage } from '../analysis/model/plan';
 import { convertForEditor } from '../convert/model/convert';
+import { reportToCopy } from '../doctor/model/report-text';
 import { rehearse } from '../preview/model/rehearse';
 import { repairInFiles } from '../preview/model/repair-files';
 import { restoreFromHead } from '../preview/model/restore';
@@ -46,6 +47,7 @@ export const trialFunctions = {
   recordImages,
   rehearse,
   repairInFiles,
+  reportToCopy,
   restoreFromHead,
   runTest,
   silenceConnections,

@@ -328,6 +328,7 @@ const cacheClient = (host: string) => ({ image: 'acme/client:1', environment: { 
 const oldFaults: readonly (readonly [services: object, accepted?: string])[] = [
   [{ proxy: traefik(), site: { image: 'nginx', deploy: { labels: routeLabels(8080) } } }],
   [{ client: cacheClient('cache'), cache: { image: 'redis:7', networks: ['back'] } }],
+  [{ client: cacheClient('localhost'), cache: { image: 'redis:7' } }],
   [{ client: cacheClient('cache'), cache: { image: 'redis:7', deploy: { replicas: 2 } }, other: cacheClient('cache') }],
   [{ cron: { image: 'alpine', command: ['sh', '-c', 'exit 3'] } }, 'crash-loop:cron'],
   [{ gpu: { image: 'nginx', deploy: { placement: { constraints: ['node.labels.gpu==1'] } } } }, 'no-suitable-node:gpu'],

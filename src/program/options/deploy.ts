@@ -18,6 +18,7 @@ export const deploy = {
     'with-registry-auth': { group: 'stacks', takesBoolean: true, text: 'Send your registry login to the nodes' },
     context: { group: 'swarm', value: 'NAME', text: 'Docker context of a manager' },
     host: shared.runningSwarm.host,
+    'via-manager': shared.viaManager,
     yes: { group: 'swarm', short: 'y', text: 'Write to the swarm without asking' },
     rollback: { group: 'rollback', text: 'Return a stack to an earlier release' },
     to: { group: 'rollback', value: 'RELEASE', text: 'Number of that release, or previous' },

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import '../../imitations/guests/install';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import { traefik as commonLine } from '../connections/logs/testing/traffic';
 import { traefik } from '../connections/testing/stacks';
@@ -39,7 +40,8 @@ it.each<[string, string[], string[], string[]]>([
   const now = Date.parse(cluster.time ?? '');
   const log = { isCut: false, lines: texts.map((text) => ({ time: now, text })) };
   const readLogs = async (requests: readonly { id: string }[]) => new Map(requests.map(({ id }) => [id, log]));
-  const judged = await addHostsInUse(plan, { swarm: { ...cluster, now }, asked, readLogs });
+  const urls = asked.map((host) => `https://${host}/`);
+  const judged = await addHostsInUse(plan, { cluster, urls, readLogs });
 
   expect(judged.judgements.flatMap(({ outcome, services }) => (outcome === 'stops' ? services : []))).toEqual(harmed);
   expect(reportOfRelease([judged], {}).verdict?.headline).toContain('a host name is no longer served');

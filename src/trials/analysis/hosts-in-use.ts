@@ -1,25 +1,27 @@
 // Adds to a plan what only the running swarm knows about a lost host name: whether visitors use it.
-import type { Observation } from '../../diagnosis';
 import { say } from '../../formats/message';
 import type { ReadLogs } from '../../observation/logs';
 import type { Gate } from '../../problems/gate';
 import type { Judgement } from '../../problems/judgement';
+import type { ClusterView } from '../../stack/checks';
 import { findUseOfHosts } from '../connections/logs/used-hosts';
 import { judge } from '../judge/judge';
 import { isConnectionProblem } from '../plan/connection-problem';
 import type { JudgedPlan } from '../plan/plan';
 
 export interface HostEvidence {
-  readonly swarm: Observation;
+  readonly cluster: ClusterView;
   readonly readLogs: ReadLogs;
-  /** The host names of the addresses that the user has named as the sites. */
-  readonly asked: readonly string[];
+  /** The addresses that the user has named as the sites. */
+  readonly urls: readonly string[];
   readonly gate?: Gate | undefined;
 }
 
 /** The loss of a name that is in use is harm. It reads no log for a plan that loses no name. */
 export async function addHostsInUse(plan: JudgedPlan, evidence: HostEvidence): Promise<JudgedPlan> {
-  const { swarm, readLogs, asked, gate } = evidence;
+  const { cluster, readLogs, urls, gate } = evidence;
+  const swarm = { ...cluster, now: Date.parse(cluster.time ?? '') || 0 };
+  const asked = urls.map((address) => new URL(address).hostname);
 
   async function complete(judgement: Judgement): Promise<Judgement> {
     const { problem, excuse } = judgement;

@@ -10,6 +10,7 @@ import { openSimulation } from '../../../client/simulation';
 import type { TransportRequest } from '../../../client/transport';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { readRecords } from '../../../stack/releases/record';
+import { routedSite, traefik } from '../../../trials/connections/testing/stacks';
 import { noConnections } from '../../../views/connections/testing/no-connections';
 import { ClusterModel } from '../../../views/model/cluster-model';
 import type { App } from '../../app';
@@ -141,16 +142,10 @@ function write(name: string, text: string) {
 
 /** Returns the notification that ends an action. */
 async function endingOf(act: () => unknown): Promise<Notice> {
-  const { promise, resolve } = withResolvers<Notice>();
+  const { promise, resolve } = Promise.withResolvers<Notice>();
   editor.onNotice = resolve;
   await act();
   return promise;
-}
-
-function withResolvers<T>() {
-  let resolve = (_: T) => {};
-  const promise = new Promise<T>((done) => (resolve = done));
-  return { promise, resolve };
 }
 
 const start = (stack: string | undefined, text: string, call = {}) =>
@@ -411,6 +406,19 @@ it('only a connection through the context asks the project’s url, and only in 
   user.onPause = async () => visits > 0 && user.cancel();
   await release(undefined, web());
   expect([visits > 0, user.dialog]).toEqual([true, expect.stringContaining('Checks 127.0.0.1')]);
+});
+
+it('the dialog has harm if the stack loses the host name of the project’s url, and not another one', async () => {
+  const stackWith = (host: string) =>
+    JSON.stringify({ services: { proxy: traefik(), page: { ...routedSite(host), files: undefined } } });
+  await release('named', stackWith('shop'));
+
+  const harmWith = async (url: string) => {
+    write('swarmscope.yml', `stacks: {named: stack.yml}\nswarms: {main: {context: prod, url: "${url}"}}`);
+    await ask(undefined, stackWith('typo'));
+    return /✗ .*shop\.test/.test(user.dialog);
+  };
+  expect([await harmWith('http://shop.test/'), await harmWith('http://other.test/')]).toEqual([true, false]);
 });
 
 it('a secret that another tool has made with other contents gets its next version after a new forecast', async () => {

@@ -12,7 +12,6 @@ import { offerChange, openPlanPanel } from '../../commands/change-page';
 import { trials } from '../../thread/trials';
 import { eachSecond } from '../../ui/each-second';
 import { notifyProgress } from '../../ui/notify';
-import { setTabIcon } from '../../ui/older-editors';
 import type { StackCall } from '../call';
 import { releasesPage } from './model/releases-page';
 import { readSwarmAndSavedStates } from './release';
@@ -64,7 +63,7 @@ class ReleasePage {
   ) {
     this.#client = app.session.clientForCommand();
     this.panel = openPlanPanel(t('Releases of {0}', stack), { viewColumn: vscode.ViewColumn.Active });
-    setTabIcon(this.panel, 'history');
+    this.panel.iconPath = new vscode.ThemeIcon('history');
 
     const subscriptions = [
       this.#refreshOffer,

@@ -19,6 +19,7 @@ import { readCluster } from '../../../stack/snapshot/read-swarm';
 import type { JudgedPlan } from '../../../trials/plan/plan';
 import { t } from '../../../views/model/l10n';
 import type { EditorInputs } from '../../analysis/model/request';
+import { lendTransport } from '../../thread/lent-transport';
 import { trials } from '../../thread/trials';
 import type { Deployment } from '../deployment';
 
@@ -68,10 +69,14 @@ export async function makeNextRelease(
 }
 
 /** The plan judges the very specs that the release sends. */
-export function planNextRelease(inputs: EditorInputs, next: NextRelease): Promise<JudgedPlan> {
-  const { release, oldBuilds, laterCommits } = next;
+export function planNextRelease(inputs: EditorInputs, next: NextRelease, urls: readonly string[]): Promise<JudgedPlan> {
+  const { session, release, oldBuilds, laterCommits } = next;
   const facts = { prepared: prepareForPlan([release]), commit: release.details.commit, laterCommits };
-  return trials.run('planRelease', { ...inputs, ...facts }, release.history.unwritten, oldBuilds);
+
+  const over = new AbortController();
+  const transport = lendTransport(session.client.transport, over.signal);
+  const real = { transport, unwritten: release.history.unwritten, problems: oldBuilds, urls };
+  return trials.run('planRelease', { ...inputs, ...facts }, real).finally(() => over.abort());
 }
 
 /** Says so if the last deployment or rollback has stopped half way. */

@@ -124,7 +124,7 @@ function makeWait(change: ReleaseChange, { planned }: Sending, signal: AbortSign
   const { stack } = release.history;
   const openProject = once(() => openWorkspace(signal, stack));
 
-  return async ({ before, only, isOverwritten }: WaitRequest): Promise<AwaitedRelease> => {
+  return async ({ before, only, earlierJobs, isOverwritten }: WaitRequest): Promise<AwaitedRelease> => {
     const workspace = await openProject();
     const over = new AbortController();
     const life = AbortSignal.any([signal, over.signal]);
@@ -136,6 +136,7 @@ function makeWait(change: ReleaseChange, { planned }: Sending, signal: AbortSign
         stack,
         before,
         only,
+        earlierJobs,
         planned,
         urls: [...new Set(settings.url)],
         host: timers,

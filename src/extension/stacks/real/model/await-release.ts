@@ -20,7 +20,7 @@ import { borrowTransport } from '../../../thread/lent-transport';
 /** In milliseconds. The command has the same default. */
 const timeout = 10 * 60_000;
 
-interface ReleaseWait extends Pick<WaitSettings, 'before' | 'only' | 'planned'> {
+interface ReleaseWait extends Pick<WaitSettings, 'before' | 'only' | 'earlierJobs' | 'planned'> {
   readonly transport: LentTransport;
   readonly stack: string;
   readonly urls: readonly string[];
@@ -33,7 +33,7 @@ interface ReleaseWait extends Pick<WaitSettings, 'before' | 'only' | 'planned'> 
 
 /** The project and its request give the silenced problems. */
 export async function awaitRelease(wait: ReleaseWait, project?: OpenedProject, request?: AnalysisRequest) {
-  const { transport, stack, urls, host, signal, before, only, planned, onProgress, onServices } = wait;
+  const { transport, stack, urls, host, signal, before, only, earlierJobs, planned, onProgress, onServices } = wait;
   const readOwnSilences = once(async () => project && request && readSilences(project, request).catch(() => undefined));
   const siteWatch = urls.length > 0 && !only ? watchSites(urls.map((url) => new URL(url))) : undefined;
 
@@ -44,6 +44,7 @@ export async function awaitRelease(wait: ReleaseWait, project?: OpenedProject, r
       ignored: [],
       before,
       only,
+      earlierJobs,
       planned,
       siteWatch,
       // A wait for some of the services needs only their tasks.

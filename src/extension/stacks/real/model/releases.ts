@@ -1,4 +1,5 @@
 // The work on releases that runs in the trials' thread: a large stack's records take long to unpack and to compare.
+import { EngineClient } from '../../../../client/engine-client';
 import type { History } from '../../../../deploy/history';
 import { readHistory } from '../../../../deploy/history';
 import { listReleases } from '../../../../deploy/list-releases';
@@ -6,14 +7,18 @@ import { addProblems } from '../../../../deploy/plan';
 import { listRollbackFacts, planRollback } from '../../../../deploy/plan-rollback';
 import type { Rollback } from '../../../../deploy/rollback';
 import type { SavedStates } from '../../../../deploy/saved-states';
+import { LogReader } from '../../../../observation/logs';
 import { defaultGate } from '../../../../problems/gate';
 import type { Problem } from '../../../../problems/problem';
 import type { ClusterView } from '../../../../stack/checks';
 import { encodeRecord } from '../../../../stack/releases/record';
+import { addHostsInUse } from '../../../../trials/analysis/hosts-in-use';
 import type { ForecastOptions } from '../../../../trials/run/forecast/forecast-requests';
 import type { PreparedChange } from '../../../../trials/run/prepared/prepare';
 import { planForPage } from '../../../analysis/model/plan';
 import type { EditorInputs } from '../../../analysis/model/request';
+import type { LentTransport } from '../../../thread/lent-transport';
+import { borrowTransport } from '../../../thread/lent-transport';
 
 /** Returns a history without the parts that the caller has passed in. */
 export async function unpackHistory(swarm: ClusterView, stack: string, savedStates: SavedStates | undefined) {
@@ -24,11 +29,23 @@ export async function unpackHistory(swarm: ClusterView, stack: string, savedStat
 export const listReleasesOfStack = async (swarm: ClusterView, stack: string, saved: SavedStates | undefined) =>
   listReleases(readHistory(swarm, stack, saved), false);
 
-/** `problems` are those that only the real engine shows. */
-export async function planRelease(inputs: EditorInputs, unwritten: History['unwritten'], problems: readonly Problem[]) {
+/** What only the real swarm adds to a plan. */
+interface RealFacts {
+  readonly transport: LentTransport;
+  readonly unwritten: History['unwritten'];
+  readonly problems: readonly Problem[];
+  /** The addresses of the user's sites. */
+  readonly urls: readonly string[];
+}
+
+export async function planRelease(inputs: EditorInputs, { transport, unwritten, problems, urls }: RealFacts) {
   // The rules also have to know the releases that this run records first.
   const records = [...(inputs.cluster?.records ?? []), ...unwritten.map((record) => ({ Spec: encodeRecord(record) }))];
-  return addProblems(await planForPage({ ...inputs, cluster: { ...inputs.cluster, records } }), problems);
+  const cluster = { ...inputs.cluster, records };
+  const plan = addProblems(await planForPage({ ...inputs, cluster }), problems);
+
+  const readLogs = new LogReader(new EngineClient(borrowTransport(transport))).readAll;
+  return addHostsInUse(plan, { cluster, urls, readLogs });
 }
 
 export const planReleaseRollback = (
