@@ -1,5 +1,4 @@
 import type { Service } from '../api';
-import { groupBy } from '../formats/collections';
 import { say } from '../formats/message';
 import { compareNatural } from '../formats/natural';
 import type { Observation } from '../observation/observation';
@@ -39,7 +38,7 @@ export function diagnose(swarm: Observation, counts?: (service: Service) => bool
 
 /** Merges problems with the same cause: later problems become evidence of the first. Sorts the worst first. */
 export function mergeByCause(problems: readonly SwarmProblem[]): SwarmProblem[] {
-  return [...groupBy(problems, (problem) => problem.cause || problem).values()]
+  return [...Map.groupBy(problems, (problem) => problem.cause || problem).values()]
     .map((group): SwarmProblem => {
       const [first, ...effects] = group as [SwarmProblem, ...SwarmProblem[]];
       if (effects.length === 0) return first;

@@ -2,7 +2,6 @@
 
 import type { Service, Task } from '../api';
 import type { EngineClient } from '../client/engine-client';
-import { groupBy } from '../formats/collections';
 import type { NodeReader } from '../observation/node-reader';
 import type { Observation } from '../observation/observation';
 import { isRunning, runsNow, tasksByService } from '../observation/observation';
@@ -31,7 +30,7 @@ export async function readMemoryUse(
       if (bytes !== undefined) used.set(task.ID, bytes);
     });
 
-  const byNode = groupBy(tasks, ({ NodeID }) => NodeID);
+  const byNode = Map.groupBy(tasks, ({ NodeID }) => NodeID);
   await Promise.all(
     [...byNode].map(([nodeID, own]) =>
       reader.ask(

@@ -1,5 +1,4 @@
 import type { Service } from '../api';
-import { groupBy } from '../formats/collections';
 import type { Message } from '../formats/message';
 import { english, say } from '../formats/message';
 import { oneShotLabel } from '../observation/ends';
@@ -13,7 +12,7 @@ import { stateOf } from './state';
 
 /** Lists the checks of the services and their swarm that couldn't be made with the available data. */
 export function uncheckedMessages(swarm: Observation, services: readonly Service[]): Message[] {
-  const open = [...groupBy(swarm.unread ?? [], ({ why }) => english(why)).values()].map((group) =>
+  const open = [...Map.groupBy(swarm.unread ?? [], ({ why }) => english(why)).values()].map((group) =>
     say(
       'Some API requests failed ({0}). Run these commands yourself: {1}',
       [group[0]!.why],

@@ -1,7 +1,6 @@
 // Watches services after a change until they have succeeded or failed, for `doctor --wait` and the editor's progress
 // display.
 import type { Service, Task } from '../api';
-import { groupBy } from '../formats/collections';
 import { say } from '../formats/message';
 import { minute } from '../observation/ends';
 import type { Observation } from '../observation/observation';
@@ -101,7 +100,7 @@ export class DeploymentWatch {
   ): Verdict {
     const { now } = swarm;
     if (this.#began === undefined) this.#begin(services, now);
-    const byService = groupBy(tasks, ({ ServiceID }) => ServiceID);
+    const byService = Map.groupBy(tasks, ({ ServiceID }) => ServiceID);
     const followed = services.map((service) => this.#follow(service, byService.get(service.ID) ?? [], swarm));
     for (const { service, state } of followed) {
       if (state.kind === 'well' || state.isYoung) {

@@ -1,5 +1,4 @@
 import type { Labels, NetworkResource, Node, Service, SwarmInfo, Task } from '../api';
-import { groupBy } from '../formats/collections';
 import type { Message } from '../formats/message';
 import { memoizeByObject } from '../simulation/runtime/once';
 import { hostnameOf } from './swarm-problem';
@@ -108,9 +107,9 @@ export const byID = <T extends { readonly ID: string }>(list: readonly T[] | und
   list && (indexOf(list).get(id) as T | undefined);
 
 export const tasksByService = memoizeByObject(({ tasks = [] }: Observation) =>
-  groupBy(tasks, (task) => task.ServiceID),
+  Map.groupBy(tasks, (task) => task.ServiceID),
 );
-export const tasksByNode = memoizeByObject(({ tasks = [] }: Observation) => groupBy(tasks, (task) => task.NodeID));
+export const tasksByNode = memoizeByObject(({ tasks = [] }: Observation) => Map.groupBy(tasks, (task) => task.NodeID));
 
 export const isDown = (node: Node | undefined): boolean =>
   node?.Status.State === 'down' || node?.Status.State === 'disconnected';

@@ -1,7 +1,6 @@
 // Orders problems so that the reader meets a cause before its effects.
 
 import type { Service } from '../api';
-import { groupBy } from '../formats/collections';
 import { byLevel } from '../problems/level';
 import { memoizeByObject } from '../simulation/runtime/once';
 import { writtenSources } from './fixes';
@@ -17,7 +16,7 @@ import type { SwarmProblem } from './swarm-problem';
 export function dependenciesFirst<Found extends SwarmProblem>(problems: readonly Found[], swarm: Observation): Found[] {
   const serviceOf = ({ subject }: SwarmProblem) => byID(swarm.services, subject.id);
   const hasData = (service: Service | undefined) => Number(service !== undefined && writtenSources(service).length > 0);
-  const byService = groupBy(problems, ({ subject }) => subject.id);
+  const byService = Map.groupBy(problems, ({ subject }) => subject.id);
   const causesOf = memoizeByObject((problem: Found): Found[] => {
     const service = serviceOf(problem);
     const peers = service ? peersUsedBy(service, problem.task, swarm) : [];

@@ -1,5 +1,4 @@
 import type { Service } from '../api';
-import { groupBy } from '../formats/collections';
 import { memoizeByObject } from '../simulation/runtime/once';
 import type { Observation } from './observation';
 import { attachmentsOf } from './observation';
@@ -8,7 +7,7 @@ import { attachmentsOf } from './observation';
 export const nameOwners = ({ services = [] }: Observation) => ownersAmong(services);
 
 const ownersAmong = memoizeByObject((services: readonly Service[]) =>
-  groupBy(
+  Map.groupBy(
     services.flatMap((service) =>
       attachmentsOf(service).flatMap(({ Target: network = '', Aliases }) => {
         const names = new Set([service.Spec.Name, ...(Aliases ?? [])].map((name) => name.toLowerCase()));

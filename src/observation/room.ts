@@ -1,6 +1,5 @@
 import type { FilterName, Node, Service, Task } from '../api';
 import { isTerminal } from '../api';
-import { groupBy } from '../formats/collections';
 import { memoizeByObject } from '../simulation/runtime/once';
 import type { StoredTask } from '../simulation/swarm/objects';
 import { filters } from '../simulation/swarm/scheduler/filters';
@@ -62,7 +61,7 @@ export function candidatesFor(
   { service, slots, swarm }: PlacedService,
 ): { needs: Requirements; candidates: Candidate[] } {
   const needs = taskRequirements(task, service);
-  const placed = groupBy(
+  const placed = Map.groupBy(
     slots.flatMap(({ tasks }) => tasks.filter(isLive)),
     ({ NodeID }) => NodeID,
   );

@@ -1,5 +1,4 @@
 // Tells the new problems from the old and the repaired ones.
-import { groupBy } from '../formats/collections';
 
 export interface Matched<Item> {
   /** The items that only the later side has. */
@@ -19,7 +18,7 @@ export function matchItems<Item>(
   const gone = new Set(before);
 
   for (const keyOf of keys) {
-    const waiting = groupBy([...gone], keyOf);
+    const waiting = Map.groupBy([...gone], keyOf);
     for (const item of added) {
       const same = waiting.get(keyOf(item))?.shift();
       if (same === undefined) continue;

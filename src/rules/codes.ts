@@ -1,7 +1,6 @@
 // Finds the causes behind a code.
 
 import type { Trouble } from '../api';
-import { groupBy } from '../formats/collections';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
 import { closestSpelling } from '../formats/spelling';
@@ -12,7 +11,7 @@ import { symptoms } from './symptoms';
 
 const byCode = new Map(causes.map((cause) => [cause.code, cause]));
 
-const byWidestCause = groupBy(causes, (cause) => cause.isCaseOf ?? cause);
+const byWidestCause = Map.groupBy(causes, (cause) => cause.isCaseOf ?? cause);
 
 export const allCodes: readonly string[] = [...byCode.keys()].sort();
 

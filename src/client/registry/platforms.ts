@@ -1,6 +1,5 @@
 import type { Node } from '../../api';
 import { architectureOf, platformText } from '../../api';
-import { groupBy } from '../../formats/collections';
 
 const usualPlatform = 'linux/amd64';
 
@@ -14,7 +13,7 @@ export function platformsOfNodes(nodes: readonly Node[] = []): string[] {
     return system === 'linux' && architecture ? platformText(architecture) : `${system}/${architecture ?? name}`;
   });
 
-  return [...groupBy(platforms, (platform) => platform)]
+  return [...Map.groupBy(platforms, (platform) => platform)]
     .sort(([, some], [, others]) => others.length - some.length)
     .map(([platform]) => platform);
 }

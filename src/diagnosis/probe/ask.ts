@@ -4,7 +4,6 @@ import type { Task } from '../../api';
 import { isTerminal } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import type { NodeEngines } from '../../client/engines/node-engines';
-import { groupBy } from '../../formats/collections';
 import { LogReader, logRequestOf, textsOf } from '../../observation/logs';
 import { byID } from '../../observation/observation';
 import { forEachConcurrently, NoAnswer, withTimeout } from '../../observation/requests';
@@ -66,7 +65,7 @@ export async function lookUpInTasks(
     options.progress?.(++done, lookups.length);
   }
 
-  await forEachConcurrently([...groupBy(lookups, ({ task }) => task.NodeID)], async ([nodeID, own]) => {
+  await forEachConcurrently([...Map.groupBy(lookups, ({ task }) => task.NodeID)], async ([nodeID, own]) => {
     const node = byID(nodes, nodeID);
     if (!node || options.signal?.aborted) return;
 

@@ -1,7 +1,6 @@
 import type { NetworkResource, Node, Task } from '../../api';
 import { isTerminal } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, orInEditor, say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
@@ -304,7 +303,7 @@ async function collectRounds(
 
 function resultOf(plan: ProbePlan, members: readonly Member[], pings?: Pings): ProbeResult {
   const silent = [
-    ...groupBy(
+    ...Map.groupBy(
       members.filter(({ trouble }) => trouble),
       ({ trouble }) => english(trouble!),
     ).values(),

@@ -1,6 +1,5 @@
 // Works out which nodes a probe's failures have in common, and runs the rules on that.
 
-import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { findAddressClash } from '../../observation/advertised';
 import type { BrokenPaths } from '../../observation/probed';
@@ -63,7 +62,7 @@ function findBrokenPaths(
     let failed = ways.filter(({ failure }) => failure === step);
     while (failed.length > 0) {
       const [node] = [
-        ...groupBy(
+        ...Map.groupBy(
           failed.flatMap(({ ends }) => ends),
           (end) => end,
         ),

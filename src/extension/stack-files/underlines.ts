@@ -1,7 +1,6 @@
 // The one collection of underlines for stack files. It draws the problems of the rules and of the background trial.
 
 import * as vscode from 'vscode';
-import { groupBy } from '../../formats/collections';
 import type { Fix } from '../../problems/fix';
 import type { Decision } from '../../problems/judgement';
 import { stops } from '../../problems/judgement';
@@ -191,7 +190,7 @@ export class StackUnderlines implements vscode.Disposable {
     const { ofRules, ofTrial } = listUnderlined(checked?.judgements, problems, checked?.isParsed);
 
     // Several services may share one line, as through an anchor or an env file.
-    const byPlace = groupBy(ofTrial, ({ code, place, level }) => JSON.stringify([code, place, level]));
+    const byPlace = Map.groupBy(ofTrial, ({ code, place, level }) => JSON.stringify([code, place, level]));
     const all = [
       ...(checked ? describeProblems(file, checked, ofRules, texts) : []),
       ...[...byPlace.values()].flatMap((same) => describeTried(same, texts)),

@@ -3,7 +3,6 @@
 import * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
-import { groupBy } from '../../formats/collections';
 import { shortList } from '../../observation/swarm-problem';
 import { combinedConfig } from '../../stack/project/together';
 import type { CompletedStack } from '../../trials/analysis/analysis';
@@ -141,8 +140,8 @@ const additionsFor = (client: EngineClient, stacks: readonly ReadStack[]) =>
 function questionsFor(stacks: readonly ReadStack[]) {
   const uses = stacks.flatMap((stack) => stack.gaps.variables.map((variable) => ({ ...variable, stack })));
 
-  return [...groupBy(uses, ({ name }) => name)].flatMap(([variable, all]) =>
-    [...groupBy(all, ({ example }) => example)].map(([value, same]) => {
+  return [...Map.groupBy(uses, ({ name }) => name)].flatMap(([variable, all]) =>
+    [...Map.groupBy(all, ({ example }) => example)].map(([value, same]) => {
       const users = same.map(({ stack }) => stack);
       const name =
         same.length === all.length ? variable : `${variable} (${users.map(({ stack }) => stack).join(', ')})`;

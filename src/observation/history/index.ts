@@ -1,6 +1,5 @@
 // The one reading of a service's tasks. The state of a service, the fixes, the wait and the copies of a swarm all use it.
 import type { Service, Task, TaskSpec } from '../../api';
-import { groupBy } from '../../formats/collections';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import { hasHealthCheck, minute, restartDelayOf, restartsAfterSuccess, taskLifetime } from '../ends';
 import type { Observation } from '../observation';
@@ -61,7 +60,7 @@ class History {
     private readonly swarm: Observation,
   ) {
     const kept = tasks.filter((task) => task.DesiredState !== 'remove');
-    for (const [key, listed] of groupBy(kept, (task) => this.#slotKey(task))) {
+    for (const [key, listed] of Map.groupBy(kept, (task) => this.#slotKey(task))) {
       listed.sort(newestFirst);
       this.#bySlot.set(
         key,
@@ -105,7 +104,7 @@ class History {
   /** Returns what some of the tasks have done. */
   recordOf(tasks: readonly Task[]): TrackRecord {
     const runs = tasks.map((task) => this.runOf(task));
-    const slots = [...groupBy(runs, ({ task }) => this.#slotKey(task)).values()].map((own) => this.#weigh(own));
+    const slots = [...Map.groupBy(runs, ({ task }) => this.#slotKey(task)).values()].map((own) => this.#weigh(own));
     const proofs = slots.flatMap((slot) => slot.proofs);
     const failures = slots.flatMap((slot) => slot.failures);
 

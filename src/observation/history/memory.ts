@@ -1,7 +1,6 @@
 // Remembers from poll to poll what the API forgets: the earlier states of tasks, and the tasks that the swarm prunes.
 import type { Task } from '../../api';
 import { isTerminal } from '../../api';
-import { groupBy } from '../../formats/collections';
 import type { Observation, Sighting } from '../observation';
 import { byID, isDown } from '../observation';
 import { hasSpec, newestFirst, prunedError, sightingOf } from './tasks';
@@ -14,11 +13,13 @@ const slotOf = ({ ServiceID, Slot, NodeID }: Task): string => `${ServiceID} ${Sl
 /** Adds to a poll what the earlier polls have seen. `earlier` is this function's previous result. */
 export function withMemory(earlier: Observation, swarm: Observation): Observation {
   const listed = swarm.tasks ?? [];
-  const pruned = groupBy(
+  const pruned = Map.groupBy(
     (earlier.tasks ?? []).filter(({ ID }) => !byID(listed, ID)),
     slotOf,
   );
-  const tasks = [...groupBy(listed, slotOf)].flatMap(([slot, own]) => withPruned(own, pruned.get(slot) ?? [], swarm));
+  const tasks = [...Map.groupBy(listed, slotOf)].flatMap(([slot, own]) =>
+    withPruned(own, pruned.get(slot) ?? [], swarm),
+  );
 
   const sightings = new Map<string, Sighting>();
   for (const task of tasks) {

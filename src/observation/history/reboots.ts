@@ -1,6 +1,5 @@
 // Recognises tasks that ended because their node or its engine restarted.
 import type { Task } from '../../api';
-import { groupBy } from '../../formats/collections';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import { restartDelayOf, taskLifetime } from '../ends';
 import type { Observation } from '../observation';
@@ -37,7 +36,7 @@ function endedTogether(tasks: readonly Task[]): Set<string> {
 const indexStops = memoizeByObject((tasks: readonly Task[]) => {
   const stopped = tasks.filter(endedAsInRestart);
   return {
-    byService: groupBy(stopped, ({ ServiceID }) => ServiceID),
+    byService: Map.groupBy(stopped, ({ ServiceID }) => ServiceID),
     together: endedTogether(stopped),
     lostTogether: endedTogether(stopped.filter(isLostInReboot)),
   };

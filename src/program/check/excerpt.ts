@@ -1,6 +1,5 @@
 // Shows the line of a file that a finding is about, and the lines that its fix writes.
 
-import { groupBy } from '../../formats/collections';
 import { oneLine } from '../../formats/one-line';
 import type { Palette } from '../../formats/palette';
 import { lineCellWidth } from '../../formats/width';
@@ -45,7 +44,7 @@ const maxNewLines = 8;
 /** Returns the lines that a fix writes. Credentials are hidden. */
 export function newLines(document: SourceDocument, edits: readonly TextEdit[], palette: Palette): string[] {
   const { text } = document;
-  const byLine = groupBy(edits, ({ start }) => start - document.position(start).column + 1);
+  const byLine = Map.groupBy(edits, ({ start }) => start - document.position(start).column + 1);
 
   const written = [...byLine].flatMap(([from, own]) => {
     const end = Math.max(...own.map((edit) => edit.end));

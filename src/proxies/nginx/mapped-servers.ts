@@ -1,5 +1,4 @@
 // Lists the servers of a `proxy_pass` whose target a `map` chooses by the request's host name.
-import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import type { Backend } from '../../simulation/daemon/proxy-routes';
 import { anyWord } from '../../simulation/daemon/proxy-routes';
@@ -53,7 +52,7 @@ export function findMappedServers(
   if (found.some(({ servers }) => servers.length === 0)) return undefined;
 
   const uses = found.flatMap(({ host, servers }) => servers.map((server) => ({ host, server })));
-  const servers = [...groupBy(uses, ({ server }) => `${server.host}:${server.port}`).values()].flatMap((same) =>
+  const servers = [...Map.groupBy(uses, ({ server }) => `${server.host}:${server.port}`).values()].flatMap((same) =>
     same.slice(0, 1).map(({ server }) => ({ ...server, forHosts: same.map(({ host }) => host) })),
   );
   const hasMore = isOpen && hostMaps.some((map) => patternsOfMap(map).length > 0 || hasDefault(map));

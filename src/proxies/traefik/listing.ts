@@ -1,6 +1,5 @@
 // Lists Traefik's routes for the connection checks: those of its files, and those that the services' labels declare.
 
-import { groupBy } from '../../formats/collections';
 import { hiddenValue } from '../../formats/credentials';
 import type { Place } from '../../formats/place';
 import { inFile, inLabel } from '../../formats/place';
@@ -75,7 +74,10 @@ export class Listing {
     this.time = process.sim.now;
     this.http = routesOf(process, neighbours, setup, 'http', true);
     this.tcp = routesOf(process, neighbours, setup, 'tcp', true);
-    this.#copies = { http: groupBy(this.http.routers, ({ id }) => id), tcp: groupBy(this.tcp.routers, ({ id }) => id) };
+    this.#copies = {
+      http: Map.groupBy(this.http.routers, ({ id }) => id),
+      tcp: Map.groupBy(this.tcp.routers, ({ id }) => id),
+    };
   }
 
   routes(): ProxyRoute[] {

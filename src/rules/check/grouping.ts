@@ -1,4 +1,3 @@
-import { groupBy } from '../../formats/collections';
 import type { Fix } from '../../problems/fix';
 import { findFileStep } from '../../problems/fix';
 import type { FileProblem, Message } from '../../stack/checks/file-problem';
@@ -12,7 +11,7 @@ export interface MergedProblem extends FileProblem {
 
 /** Merges a file's problems that share a cause into one, at the position of the first. */
 export function groupProblems(found: readonly FileProblem[]): MergedProblem[] {
-  const groups = groupBy(found, (problem) =>
+  const groups = Map.groupBy(found, (problem) =>
     [problem.file, problem.code, problem.level, problem.isAboutCluster, reasonOf(problem)].join('\0'),
   );
   return [...groups.values()].map(([first, ...repeats]) =>

@@ -1,6 +1,5 @@
 // Finds the nodes that have a service's data.
 import type { Service, Task, TaskSpec } from '../../api';
-import { groupBy } from '../../formats/collections';
 import { hasWrittenData } from '../../observation/data/writers';
 import { byID, isRunning } from '../../observation/observation';
 import { nodeMeetsConstraints } from '../../observation/slots';
@@ -44,5 +43,5 @@ export function lastHoldersOf(service: Service, tasks: readonly Task[], cluster:
 
 export function lastTaskOfEachSlot(tasks: readonly Task[]): Task[] {
   const byAge = tasks.toSorted((a, b) => Date.parse(a.CreatedAt) - Date.parse(b.CreatedAt));
-  return [...groupBy(byAge, ({ Slot, NodeID }) => Slot || NodeID).values()].flatMap((slot) => slot.slice(-1));
+  return [...Map.groupBy(byAge, ({ Slot, NodeID }) => Slot || NodeID).values()].flatMap((slot) => slot.slice(-1));
 }

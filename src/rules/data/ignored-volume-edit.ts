@@ -1,4 +1,3 @@
-import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import type { Problem } from '../../problems/problem';
 import { differingKeys } from '../../stack/change/specs';
@@ -25,7 +24,7 @@ export const ignoredVolumeEdit: Cause = {
 function* findVolumeEdits({ stack = '', loaded, cluster, isTried, services }: ChangeFacts): Generator<Problem> {
   if (!loaded || !isTried) return;
   const mounts = services.flatMap(({ before }) => before?.Spec.TaskTemplate.ContainerSpec?.Mounts ?? []);
-  const present = groupBy(
+  const present = Map.groupBy(
     [
       ...(cluster?.volumes ?? []),
       ...mounts.map(({ Source, VolumeOptions: { DriverConfig } = {} }) => ({

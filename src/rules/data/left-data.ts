@@ -1,7 +1,6 @@
 // Finds the data that a change leaves behind. Plans, forecasts and `--what-if` all ask here.
 
 import type { Mount, Service, ServiceSpec, Task, TaskSpec } from '../../api';
-import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
@@ -104,7 +103,7 @@ export function findLeftData(
 ): LeftData[] {
   if (!given) return [];
   const cluster = { ...given, imagesText: withImageRecords(images, given.images) };
-  const tasks = groupBy(cluster.tasks ?? [], ({ ServiceID }) => ServiceID);
+  const tasks = Map.groupBy(cluster.tasks ?? [], ({ ServiceID }) => ServiceID);
   const tasksOf = ({ ID }: Service) => tasks.get(ID) ?? [];
 
   // A new service that mounts the data of a service that the files no longer have is that service under a new name.
@@ -187,7 +186,7 @@ function heldData(holders: readonly Holder[], cluster: KnownSwarm): HeldData[] {
       .filter(({ mount }) => !(holder.isForgotten && lacksVolume(holder.node, mount, cluster)))
       .map((data) => ({ ...data, holder })),
   );
-  return [...groupBy(uses, ({ name }) => name).values()].map((same) => ({
+  return [...Map.groupBy(uses, ({ name }) => name).values()].map((same) => ({
     ...(same.find(({ place }) => place !== 'shared') ?? same[0]!),
     nodes: [...new Set(same.map(({ holder }) => holder.node))].filter(Boolean).sort(),
   }));

@@ -1,5 +1,4 @@
 import type { Mount, ServiceSpec } from '../../api';
-import { groupBy } from '../../formats/collections';
 import { isPerSlot } from '../../observation/data/mounts';
 import { isDatabase } from '../../observation/data/servers';
 import { stackOf } from '../../observation/observation';
@@ -97,7 +96,7 @@ const indexWriters = memoizeByObject(({ stacks }: Neighbours) => {
   const uses = writers.flatMap((writer, position) =>
     writer.locations.map((location) => ({ writer, position, location })),
   );
-  return groupBy(uses, ({ location }) => location);
+  return Map.groupBy(uses, ({ location }) => location);
 });
 
 /** Reports the later of two services of a stack, and a service of each of two stacks that are deployed together. */

@@ -1,4 +1,3 @@
-import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { isGlobal, isRunning, nodeNameOf, tasksByService } from '../../observation/observation';
 import { aboutService, shortList } from '../../observation/swarm-problem';
@@ -73,7 +72,7 @@ function findSplitVolumes(swarm: ExaminedSwarm, { services }: SwarmScope): Sign[
   return findCommonVolumes(uses, swarm.volumes).flatMap(([volume, same]): Sign[] => {
     const owners = [...new Set(same.map(({ owner }) => owner))];
     const subject = owners.find((owner) => services.includes(owner));
-    const byNode = groupBy(same, ({ task }) => nodeNameOf(swarm, task));
+    const byNode = Map.groupBy(same, ({ task }) => nodeNameOf(swarm, task));
     if (!subject || byNode.size < 2) return [];
 
     const listServices = (some: typeof same) => shortList(some.map(({ service }) => service).sort());

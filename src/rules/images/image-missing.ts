@@ -1,5 +1,4 @@
 import type { Task } from '../../api';
-import { groupBy } from '../../formats/collections';
 import { suggestImage } from '../../formats/image-names';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
@@ -104,7 +103,7 @@ const cannotPull = (tagged: string, name: string, nodes: string): Message =>
   say("The image {0} of {1} can't be pulled on {2}.", tagged, name, nodes);
 
 const startedByImage = memoizeByObject(({ tasks = [] }: Observation) =>
-  groupBy(tasks.filter(hadContainer), ({ Spec }) => Spec.ContainerSpec?.Image),
+  Map.groupBy(tasks.filter(hadContainer), ({ Spec }) => Spec.ContainerSpec?.Image),
 );
 
 /**

@@ -1,4 +1,3 @@
-import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/swarm-problem';
 import type { Problem } from '../../problems/problem';
@@ -29,7 +28,7 @@ function* findUnsentLogins({ logins, withRegistryAuth, registry: answers, servic
     return starts && answer?.kind !== 'found' && !(answer?.kind === 'unknown' && answer.isDenied);
   };
   const pulling = withRegistryAuth ? [] : services.filter(isOpen);
-  for (const [registry, users] of groupBy(pulling, ({ image }) => logins?.get(taggedImage(image)))) {
+  for (const [registry, users] of Map.groupBy(pulling, ({ image }) => logins?.get(taggedImage(image)))) {
     if (registry === undefined) continue;
     const message = say(
       'You have a login for {0}, and the nodes get this login only with --with-registry-auth. Without a login they can’t pull {1}, unless the registry allows anonymous pulls.',

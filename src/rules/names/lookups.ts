@@ -1,7 +1,6 @@
 // Finds out what happens when a service looks up each host name that it uses (DISC-35 to DISC-57).
 
 import { memoize } from 'es-toolkit/function';
-import { groupBy } from '../../formats/collections';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import type { IgnoredName, NetworkName, StackNames } from '../../stack/checks/discovery/names';
 import { bareName } from '../../stack/checks/discovery/names';
@@ -79,7 +78,7 @@ function ignoresAddresses(service: ComposeService): boolean {
 
 /** A large stack has far fewer images than services, and each unknown name asks about all of them. */
 const groupByImage = memoizeByObject(({ services }: StackView) => [
-  ...groupBy(services, ([, service]) => serviceFacts(service)),
+  ...Map.groupBy(services, ([, service]) => serviceFacts(service)),
 ]);
 
 const listPortNames = memoizeByObject((variables: object) =>

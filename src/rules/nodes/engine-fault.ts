@@ -1,5 +1,4 @@
 import type { NetworkResource, Node, Task } from '../../api';
-import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
@@ -177,7 +176,7 @@ export function withLostNames(problem: Sign, nodes: readonly Node[]): Sign {
 }
 
 const evidenceOf = ({ report }: Pick<EngineFault, 'report'>, nodes: readonly Node[]): Message[] => [
-  ...[...groupBy(nodes, versionOf)].map(([version = '', group]) =>
+  ...[...Map.groupBy(nodes, versionOf)].map(([version = '', group]) =>
     say('Engine {0} runs on {1}.', version, shortList(group.map(hostnameOf))),
   ),
   say('Known Docker bug: {0}', report),
@@ -258,7 +257,7 @@ function networkFaults({ nodes = [], networks = [], tasks = [] }: Observation): 
     if (!node || isDown(node) || !versionOf(node)) return [];
     return (NetworksAttachments ?? []).map(({ Network }) => ({ node, service: ServiceID, network: Network.ID }));
   });
-  const usesOf = groupBy(uses, ({ network }) => network);
+  const usesOf = Map.groupBy(uses, ({ network }) => network);
   // If the ingress network is in use, every live node counts as being on it, because all take part in the routing mesh.
   const nodesOn = ({ Id, Ingress }: NetworkResource): Node[] =>
     Ingress && usesOf.has(Id)

@@ -1,5 +1,4 @@
 import type { Node, Task } from '../../api';
-import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
@@ -337,7 +336,7 @@ function shortage(
 /** Names the services that reserve a resource on a node, the largest first. */
 function describeHolders({ held, text }: Resource, node: Node, { swarm }: ServiceView): Message[] {
   const tasks = (tasksByNode(swarm).get(node.ID) ?? []).filter((task) => holdsRoom(task) && held?.(task));
-  const holders = [...groupBy(tasks, ({ ServiceID }) => byID(swarm.services, ServiceID)?.Spec.Name)]
+  const holders = [...Map.groupBy(tasks, ({ ServiceID }) => byID(swarm.services, ServiceID)?.Spec.Name)]
     .flatMap(([name, own]) => (name ? { name, amount: own.reduce((sum, task) => sum + (held?.(task) ?? 0), 0) } : []))
     .sort((a, b) => b.amount - a.amount || compareNatural(a.name, b.name))
     .map(({ name, amount }) => `${name} (${text(amount)})`);

@@ -1,4 +1,3 @@
-import { groupBy } from '../../formats/collections';
 import { parseTraefikKey } from '../../formats/proxies/traefik/labels';
 import type { Fix } from '../../problems/fix';
 import { memoizeByObject } from '../../simulation/runtime/once';
@@ -55,7 +54,7 @@ const routerOf = ({ protocol, name }: TraefikPair): string => `${protocol}.${nam
 /** Returns each router's likely original within one stack. */
 const indexOriginals = memoizeByObject((view: StackView) => {
   const all = listRouted(view).flatMap((owner) => owner.rules.map((rule) => ({ ...owner, rule })));
-  const groups = [...groupBy(all, ({ rule }) => routerOf(rule))];
+  const groups = [...Map.groupBy(all, ({ rule }) => routerOf(rule))];
   return new Map(groups.map(([router, same]) => [router, rankOwners(same, same[0]?.rule.name ?? '')[0]]));
 });
 

@@ -1,5 +1,4 @@
 import type { ServiceSpec } from '../../api';
-import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { isRuleLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import { callsIn } from '../../formats/proxies/traefik/rules';
@@ -35,7 +34,7 @@ type Twins = readonly (readonly [ServiceSpec, ServiceSpec])[];
 function* findSecondCopies({ givenCluster, state, isPresumedWorking, stack, loaded }: ChangeFacts): Generator<Problem> {
   if (!givenCluster?.services || state || isPresumedWorking || !loaded || !stack) return;
 
-  const stacks = groupBy(givenCluster.services, stackOf);
+  const stacks = Map.groupBy(givenCluster.services, stackOf);
   if (stacks.has(stack)) return;
 
   const wanted = Object.keys(loaded.config.services).flatMap((key) => specInFiles(key, { loaded, stack }) ?? []);

@@ -1,4 +1,3 @@
-import { groupBy } from '../../formats/collections';
 import { parseTraefikKey } from '../../formats/proxies/traefik/labels';
 import type { Fix } from '../../problems/fix';
 import { say } from '../../stack/checks/file-problem';
@@ -40,7 +39,7 @@ function checkRepeatedKeys({ view: stack }: FileFacts, report: Report): void {
 function checkList(view: StackView, report: Report, path: Path): void {
   const pairs = readPairs(view.at(path), path).map((pair) => ({ ...pair, view }));
 
-  for (const same of groupBy(pairs, ({ key }) => key).values()) {
+  for (const same of Map.groupBy(pairs, ({ key }) => key).values()) {
     const last = same.at(-1);
     for (const lost of same) if (last && lost.value !== last.value) reportLostItem(report, lost, last);
   }

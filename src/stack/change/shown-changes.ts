@@ -1,5 +1,4 @@
 // Reduces the changed fields of a service to what differs in them. Reports and the editor word the result.
-import { groupBy } from '../../formats/collections';
 import type { FieldChange } from '../compare/compare-stack';
 import { formatValue } from '../compare/format-value';
 import type { Path, YamlValue } from '../yaml/values';
@@ -43,7 +42,7 @@ function pairLookalikes(changes: readonly ShownChange[]): ShownChange[] {
     return JSON.stringify([path, value.slice(0, endLength), value.slice(-endLength)]);
   };
   const isAdded = ({ path, before, after }: ShownChange) => before === undefined && after && !mountKeys.has(path[0]);
-  const added = groupBy(changes.filter(isAdded), endsOf);
+  const added = Map.groupBy(changes.filter(isAdded), endsOf);
 
   const partners = new Map<ShownChange, ShownChange | undefined>();
   for (const change of changes)
@@ -101,8 +100,8 @@ type Sides = Pick<ShownChange, 'before' | 'after'>;
 function compareArguments(before: readonly string[], after: readonly string[]): Sides[] {
   const { own: removed, common: keptBefore } = divide(before, after);
   const { own: added, common: keptAfter } = divide(after, before);
-  const removedByName = groupBy(removed, nameOf);
-  const addedByName = groupBy(added, nameOf);
+  const removedByName = Map.groupBy(removed, nameOf);
+  const addedByName = Map.groupBy(added, nameOf);
 
   const changes = [...new Set([...removed, ...added].map(nameOf))].flatMap((name): Sides[] => {
     const old = removedByName.get(name) ?? [];
@@ -118,7 +117,7 @@ function compareArguments(before: readonly string[], after: readonly string[]): 
 
 /** Divides a list by whether the other one has each item too. A repeated item counts each time. */
 function divide(items: readonly string[], others: readonly string[]): { own: string[]; common: string[] } {
-  const unmatched = groupBy(others, (item) => item);
+  const unmatched = Map.groupBy(others, (item) => item);
   const own: string[] = [];
   const common: string[] = [];
 

@@ -2,7 +2,6 @@
 
 import { isEqual } from 'es-toolkit/predicate';
 import { attempt } from '../../api/errors';
-import { groupBy } from '../../formats/collections';
 import type { ClusterView } from '../checks/cluster/cluster-view';
 import { valueAt } from '../checks/stack-view';
 import type { FieldChange } from '../compare/compare-stack';
@@ -106,13 +105,13 @@ function placesOf<Use extends UnsetUse>(
 ): Place[] {
   const found: Place[] = [];
   try {
-    const uses = groupBy(loaded.refusal === undefined ? find(loaded, env) : [], ({ path: [section, key] }) =>
+    const uses = Map.groupBy(loaded.refusal === undefined ? find(loaded, env) : [], ({ path: [section, key] }) =>
       section === 'services' ? key : undefined,
     );
     for (const { service, fields } of uses.size > 0 ? compareStack(cluster, loaded.config, stack, true) : []) {
       for (const use of [...(uses.get(service) ?? []), ...(uses.get(undefined) ?? [])]) {
         const own = fields.filter((field) => comesFrom(field, service, use, env));
-        for (const [path, changes] of groupBy(own, (field) => field.path.join('.'))) {
+        for (const [path, changes] of Map.groupBy(own, (field) => field.path.join('.'))) {
           if (isAffected(changes, use)) found.push({ variable: use.name, service: scopedName(stack, service), path });
         }
       }
@@ -124,7 +123,7 @@ function placesOf<Use extends UnsetUse>(
 }
 
 const byVariable = (found: readonly Place[]) =>
-  [...groupBy(found, ({ variable }) => variable)].map(([variable, uses]) => ({
+  [...Map.groupBy(found, ({ variable }) => variable)].map(([variable, uses]) => ({
     variable,
     services: [...new Set(uses.map(({ service }) => service))],
     places: [...new Set(uses.map(({ service, path }) => `${service} ${path}`))].join(', '),

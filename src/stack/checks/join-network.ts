@@ -1,6 +1,5 @@
 // The fixes for two services of a stack that share no network.
 
-import { groupBy } from '../../formats/collections';
 import { isRuleLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import type { Fix } from '../../problems/fix';
 import { memoizeByObject } from '../../simulation/runtime/once';
@@ -27,7 +26,7 @@ const readTopology = memoizeByObject((names: StackNames): Topology => {
   const attachments = view.services.flatMap(([service]) =>
     networksOf(service).map((network) => ({ service, network })),
   );
-  const byNetwork = [...groupBy(attachments, ({ network }) => network)];
+  const byNetwork = [...Map.groupBy(attachments, ({ network }) => network)];
   const members = new Map(byNetwork.map(([network, all]) => [network, all.map(({ service }) => service)]));
 
   const calls = view.services.flatMap(([client]) =>

@@ -1,7 +1,6 @@
 // Finds the local volumes through which several services exchange files. That works only on one node.
 import type { ContainerSpec, Mount } from '../../api';
 import type { VolumeSummary } from '../../client/engine-client';
-import { groupBy } from '../../formats/collections';
 import { dataPlaceOf } from '../../observation/data/mounts';
 import { isDatabase, runsDatabaseServer } from '../../observation/data/servers';
 import { containerFacts } from '../../simulation/daemon/images/facts';
@@ -21,7 +20,7 @@ export function findCommonVolumes<Use extends VolumeUse>(
   // A template gives each service or task a volume of its own.
   const named = uses.filter(({ mount: { Type, Source } }) => Type === 'volume' && Source && !Source.includes('{{'));
 
-  return [...groupBy(named, ({ mount }) => mount.Source ?? '')].filter(([, same]) => {
+  return [...Map.groupBy(named, ({ mount }) => mount.Source ?? '')].filter(([, same]) => {
     if (new Set(same.map(({ service }) => service)).size < 2) return false;
 
     const isWritten = same.some(({ mount, container }) => dataPlaceOf(mount, container, volumes, images) === 'node');

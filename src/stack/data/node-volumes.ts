@@ -2,7 +2,6 @@
 
 import type { ContainerSpec, Mount, Service, Task } from '../../api';
 import type { VolumeSummary } from '../../client/engine-client';
-import { groupBy } from '../../formats/collections';
 import { hasWrittenData } from '../../observation/data/writers';
 import type { NodeReader } from '../../observation/node-reader';
 import { isRunning } from '../../observation/observation';
@@ -82,12 +81,12 @@ export async function readNodeVolumes(
   choose: ChooseNodes,
   asksAll = false,
 ): Promise<NonNullable<ClusterView['nodeVolumes']>> {
-  const tasks = groupBy((cluster.tasks ?? []).filter(hasRun), ({ ServiceID }) => ServiceID);
+  const tasks = Map.groupBy((cluster.tasks ?? []).filter(hasRun), ({ ServiceID }) => ServiceID);
   const questions = services.flatMap((service) =>
     choose(service, tasks.get(service.ID) ?? [], cluster).map((nodeID) => ({ nodeID, serviceID: service.ID })),
   );
 
-  const byNode = groupBy(questions, ({ nodeID }) => nodeID);
+  const byNode = Map.groupBy(questions, ({ nodeID }) => nodeID);
   const asked = asksAll ? (cluster.nodes ?? []).map(({ ID }) => ID) : [...byNode.keys()];
 
   const found = new Map<string, readonly VolumeSummary[]>();

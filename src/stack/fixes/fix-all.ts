@@ -1,5 +1,5 @@
 // Applies the fixes of problems to texts in memory, and checks again until none is left.
-import { groupBy, partitionPoint } from '../../formats/collections';
+import { partitionPoint } from '../../formats/collections';
 import type { FileStep, Fix } from '../../problems/fix';
 import { findFileStep } from '../../problems/fix';
 import type { FileProblem } from '../checks/file-problem';
@@ -51,7 +51,7 @@ export async function fixAll(
 
   for (;;) {
     const checked = await check(new Map([...fixed].map(([file, { after }]) => [file, after])));
-    const equals = groupBy(chooseFixes(checked).filter(accepts), identify);
+    const equals = Map.groupBy(chooseFixes(checked).filter(accepts), identify);
     const open = [...equals].flatMap(([id, all]) => (all.length < (counts.get(id) ?? Infinity) ? all.slice(0, 1) : []));
     if (open.length === 0) return [...fixed.values()];
 

@@ -1,5 +1,4 @@
 // Edits of a service's networks, and the choice of who joins whom.
-import { groupBy } from '../../formats/collections';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import type { StackView } from '../checks/stack-view';
 import { valueAt } from '../checks/stack-view';
@@ -52,7 +51,7 @@ function findGaps(topology: Topology, service: string): Gaps {
   const partners = topology.partnersOf(service).map(topology.networksOf);
   const apart = partners.filter((networks) => !networks.some((network) => own.includes(network)));
 
-  const gaps = { hasContact: apart.length < partners.length, missed: groupBy(apart.flat(), String) };
+  const gaps = { hasContact: apart.length < partners.length, missed: Map.groupBy(apart.flat(), String) };
   knownGaps(topology).set(service, gaps);
   return gaps;
 }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../formats/collections';
 import { isNearlyFull } from '../../observation/subnets';
 import type { Message } from '../checks/file-problem';
 import { say } from '../checks/file-problem';
@@ -38,7 +37,7 @@ export function hints({ view }: StackSymbols, cluster?: LiveCluster): Hint[] {
   }
 
   // In flow style, or through an anchor, several objects share a line.
-  const lines = [...groupBy(found, ({ offset }) => offset)].sort(([a], [b]) => a - b);
+  const lines = [...Map.groupBy(found, ({ offset }) => offset)].sort(([a], [b]) => a - b);
   return lines.map(([offset, own]) => {
     const texts = own.map(({ subject, text }) => (own.length > 1 ? say('{0} {1}', subject, [text]) : text));
     return { offset, text: say('# {0}', texts) };

@@ -1,5 +1,4 @@
 // Finds the files that add services to the stack beside them, as `compose.backup.yml` may to `compose.yml`.
-import { groupBy } from '../../formats/collections';
 import { versionOf } from '../compose/load';
 import { folderOf } from '../compose/paths';
 import type { Candidate } from './candidates';
@@ -17,7 +16,7 @@ export function withAddOns(candidates: readonly Candidate[]): Map<Candidate, Can
   const joined = new Map(candidates.map((candidate) => [candidate, candidate]));
   const guessed = candidates.filter(({ deployed, files }) => !deployed && startsAsUsual(files[0]));
 
-  for (const siblings of groupBy(guessed, ({ path }) => folderOf(path)).values()) {
+  for (const siblings of Map.groupBy(guessed, ({ path }) => folderOf(path)).values()) {
     for (const addOn of siblings) {
       const hosts = joined.get(addOn) === addOn ? hostsCalledBy(addOn) : [];
       const [base, another] = siblings.filter((other) => hosts.some((host) => hasService(other, host)));

@@ -1,5 +1,4 @@
 // Finds out from a repository's own commands which files are which stack, and which are for Compose.
-import { groupBy } from '../../formats/collections';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import { folderOf, toAbsolutePath } from '../compose/paths';
 import type { DeployCommand, WrittenPath } from './deploy-commands';
@@ -85,7 +84,7 @@ export async function findFileUses(
   }
 
   found.sort((a, b) => a.rank - b.rank);
-  const deployments = [...groupBy(found, ({ files }) => files.join('\n')).values()].flatMap(joinDeployments);
+  const deployments = [...Map.groupBy(found, ({ files }) => files.join('\n')).values()].flatMap(joinDeployments);
   return { deployments, ofCompose, parts };
 }
 

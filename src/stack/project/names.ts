@@ -1,5 +1,4 @@
 // Reads a stack's name, and what it is about, from its path.
-import { groupBy } from '../../formats/collections';
 import type { LoadedStack } from '../compose/load';
 import { folderOf } from '../compose/paths';
 import { guessStackName } from '../language/stack-name';
@@ -81,7 +80,7 @@ export function nameStacks(
   const guessed = candidates.filter((one) => givenName(one) === undefined);
 
   // The folder of `shop/deploy/stack.yml` and `blog/deploy/stack.yml` evidently says nothing about the stack.
-  const byName = groupBy(candidates, (one) => names.get(one)?.toLowerCase());
+  const byName = Map.groupBy(candidates, (one) => names.get(one)?.toLowerCase());
   for (const one of guessed) {
     const same = byName.get(names.get(one)?.toLowerCase()) ?? [];
     if (same.some(({ path }) => folderOf(path) !== folderOf(one.path)))

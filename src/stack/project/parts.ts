@@ -1,5 +1,4 @@
 // Finds the files that look like parts of a larger stack, which some tool or command puts together.
-import { groupBy } from '../../formats/collections';
 import { folderOf } from '../compose/paths';
 import { hasUnknownPart } from '../compose/unknown';
 import { defaultNetwork, networksOf } from '../convert/objects';
@@ -80,7 +79,7 @@ export function findParts(
     return gaps.length > 0 && (deployedWithOthers.has(candidate.path) || looksLikePart(candidate, gaps, all));
   };
 
-  const namesakes = [...groupBy(candidates, ({ path }) => baseName(path)).values()];
+  const namesakes = [...Map.groupBy(candidates, ({ path }) => baseName(path)).values()];
   return new Set(
     namesakes.flatMap((same) => {
       const parts = same.filter(isPart);

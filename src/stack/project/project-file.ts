@@ -1,5 +1,5 @@
 // Reads `swarmscope.yml`. It may come from a stranger, so it can't name an engine or a file outside its repository.
-import { groupBy, isRecord } from '../../formats/collections';
+import { isRecord } from '../../formats/collections';
 import { syntaxProblems } from '../checks/stray-characters';
 import { folderOf, toAbsolutePath } from '../compose/paths';
 import type { Place, ReadProblem } from '../yaml/reader';
@@ -137,7 +137,7 @@ async function checkFiles(named: readonly NamedFile[], root: string, disk: Proje
 /** A swarm has one stack of each name. */
 function findNamesakes(stacks: readonly ListedStack[]): ReadProblem[] {
   const placed = stacks.filter(({ swarm }) => swarm !== unknownSwarm);
-  const repeated = [...groupBy(placed, ({ name, swarm }) => `${name} ${swarm ?? ''}`).values()].flatMap((same) =>
+  const repeated = [...Map.groupBy(placed, ({ name, swarm }) => `${name} ${swarm ?? ''}`).values()].flatMap((same) =>
     same.slice(1),
   );
 

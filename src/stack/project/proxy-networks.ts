@@ -1,6 +1,5 @@
 // The networks on which services expect Traefik, and the names among them that are slips of the pen.
 
-import { groupBy } from '../../formats/collections';
 import { disablesTraefik, readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import { closestSpelling } from '../../formats/spelling';
 import { imageFacts } from '../../simulation/daemon/images/facts';
@@ -25,7 +24,7 @@ export function nearName(name: string, names: Iterable<string>): string | undefi
 
 /** Maps each of the names in `uses` to a near one that is used more often. */
 export function rarerSpellings(uses: readonly string[]): Map<string, string> {
-  const counts = [...groupBy(uses, (name) => name)].map(([name, { length }]) => ({ name, length }));
+  const counts = [...Map.groupBy(uses, (name) => name)].map(([name, { length }]) => ({ name, length }));
   return new Map(
     counts.flatMap(({ name, length }) => {
       const commoner = counts.filter((other) => other.length > length).map((other) => other.name);

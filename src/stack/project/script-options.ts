@@ -1,6 +1,5 @@
 // The options of a repository's deploy scripts, in the form that the project file has for them.
 import { isEqual } from 'es-toolkit/predicate';
-import { groupBy } from '../../formats/collections';
 import { findDockerArguments, parseOptions } from './scripts/arguments';
 import type { ShellCommand } from './scripts/shell';
 import { anyText } from './scripts/variables';
@@ -49,7 +48,7 @@ export function joinOptions(all: readonly SwarmSettings[]): SwarmSettings {
 /** Returns the settings that the scripts show for each swarm. A swarm prunes only if the script of each stack does. */
 export function findSwarmSettings(stacks: readonly ProjectStack[]): Map<string, SwarmSettings> {
   const placed = stacks.filter(({ swarm }) => swarm !== unknownSwarm);
-  const found = [...groupBy(placed, ({ swarm = mainSwarm }) => swarm)].map(([swarm, members]) => {
+  const found = [...Map.groupBy(placed, ({ swarm = mainSwarm }) => swarm)].map(([swarm, members]) => {
     const options = joinOptions(members.flatMap(({ scriptOptions }) => scriptOptions ?? []));
     const prune = members.every(({ scriptOptions, prunes }) => scriptOptions && prunes);
     return { swarm, settings: { ...options, ...(prune && { prune }) } };

@@ -1,4 +1,3 @@
-import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
 import { relativePath } from './disk';
@@ -13,7 +12,7 @@ const crowdedKinds: readonly LeftOut['kind'][] = ['suspected', 'limit', 'ignored
 
 /** Says what a project leaves out, in one line for each reason. Paths are relative to `folder`. */
 export function leftOutLines({ leftOut }: Pick<Project, 'leftOut'>, folder: string): Message[] {
-  return [...groupBy(leftOut, ({ reason }) => english(reason)).values()].flatMap((entries) => {
+  return [...Map.groupBy(leftOut, ({ reason }) => english(reason)).values()].flatMap((entries) => {
     const [first] = entries;
     if (!first || first.kind === 'other') return [];
 

@@ -1,5 +1,4 @@
 // Finds the files that look like stacks, although the repository suggests that they aren't deployed.
-import { groupBy } from '../../formats/collections';
 import type { Candidate } from './candidates';
 import { baseName } from './disk';
 import { hasComposeKey } from './evidence';
@@ -58,7 +57,7 @@ const mayListAll = (script: string): boolean =>
  * the start of a swarm, whose other stacks Portainer or a person deploys.
  */
 function commandsNameAll(stacks: readonly Candidate[]): boolean {
-  const byScript = groupBy(stacks, ({ deployed, matched }) => (deployed ?? matched)?.script);
+  const byScript = Map.groupBy(stacks, ({ deployed, matched }) => (deployed ?? matched)?.script);
   const listed = [...byScript].flatMap(([script, own]) => (script && mayListAll(script) && own.length > 1 ? own : []));
 
   return listed.filter(({ matched }) => matched).length > 1 || 2 * listed.length >= stacks.length;

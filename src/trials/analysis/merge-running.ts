@@ -1,7 +1,6 @@
 // Adds the problems in running specs to those that the swarm and its connections show.
 
 import type { Service } from '../../api';
-import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { orInEditor, say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
@@ -43,7 +42,7 @@ export function mergeSpecProblems(
     broken.some((one) => explainsConnection(mistake, one) || isNameOf(mistake, one));
   const failureBehind = (mistake: Problem) =>
     causeOf(mistake)?.mayExplainFailure && !isTried(mistake) ? failures.get(serviceOf(mistake)?.ID ?? '') : undefined;
-  const hints = groupBy(mistakes, failureBehind);
+  const hints = Map.groupBy(mistakes, failureBehind);
   const explained = problems.map((problem) => {
     const others = (hints.get(problem) ?? []).filter(({ code }) => code !== problem.code);
     const own = others.slice(0, maxHints).map(describeHint);

@@ -1,6 +1,5 @@
 // Recognizes a stack by its services. A running swarm knows its stacks' names better than the search does.
 
-import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { isImageReference, parseReference } from '../../formats/reference';
@@ -30,7 +29,7 @@ function servicesOf({ written: { config, unset } }: ReadStack): Services {
 }
 
 function runningStacks({ services = [] }: ClusterView): (readonly [string, Services])[] {
-  return [...groupBy(services, stackOf)].flatMap(([stack, own]) => {
+  return [...Map.groupBy(services, stackOf)].flatMap(([stack, own]) => {
     if (stack === undefined) return [];
 
     const pairs = own.map(

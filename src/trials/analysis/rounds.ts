@@ -1,6 +1,5 @@
 // Turns the project's swarms into rounds. A round is one swarm for the rules and for a trial.
 
-import { groupBy } from '../../formats/collections';
 import type { Problem } from '../../problems/problem';
 import { describeRivalPorts } from '../../rules/ports/rival-stacks';
 import { memoizeByObject } from '../../simulation/runtime/once';
@@ -37,7 +36,7 @@ export function divideIntoRounds(
   const isReported = (read: ReadStack) => reported.has(read);
   // The user means the guests that a command names to run together, and with the main swarm.
   const residents = [...stacks, ...neighbours].filter((read) => !isGuest(read) || read.opened.isNamed);
-  const swarms = groupBy(residents, (read) => (isGuest(read) ? undefined : read.swarm));
+  const swarms = Map.groupBy(residents, (read) => (isGuest(read) ? undefined : read.swarm));
   const main = admit(swarms.get(undefined) ?? []);
   const hosts = main.filter((read) => !isGuest(read));
 

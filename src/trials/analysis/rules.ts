@@ -1,7 +1,6 @@
 // Applies the rules of `stack/checks` to the stacks that were read.
 
 import { messageOf } from '../../api/errors';
-import { groupBy } from '../../formats/collections';
 import { runToCompletion } from '../../formats/steps';
 import type { Problem } from '../../problems/problem';
 import { readAcceptingComments } from '../../rules/check/accepting';
@@ -54,7 +53,7 @@ export async function applyRules(rounds: readonly Round[], request: AnalysisRequ
     const built = await readOwnImages(round);
     const earlier = await readEarlierForms(round);
 
-    for (const stacks of groupBy(round.stacks, ({ opened }) => opened.project?.file).values()) {
+    for (const stacks of Map.groupBy(round.stacks, ({ opened }) => opened.project?.file).values()) {
       const project = stacks[0]?.opened.project;
       const { cluster, engine, ignore, imagesFile } = await readSettings(project, request);
       const images = withImageRecords(withImageRecords(imagesFile?.text, cluster?.images), built);

@@ -1,6 +1,5 @@
 // Applies the rules for stack files to the specs of running services.
 import type { Service } from '../../api';
-import { groupBy } from '../../formats/collections';
 import { stackOf } from '../../observation/observation';
 import type { Problem } from '../../problems/problem';
 import { checkStacks } from '../../rules/check/check';
@@ -32,7 +31,7 @@ export function runningStacks(swarm: ClusterView, examined: readonly Service[]):
     configs.flatMap(({ Spec }) => (Spec.Data ? [[`/${Spec.Name}`, Spec.Data] as const] : [])),
   );
 
-  const stacks = groupBy(
+  const stacks = Map.groupBy(
     services.filter(({ ID, Spec }) => ids.has(ID) && Spec.TaskTemplate.ContainerSpec),
     (service) => stackOf(service) ?? '',
   );

@@ -1,6 +1,5 @@
 // Says what a change needs that its base didn't. The invented swarm has all that both sides need, so it can't tell.
 import { once } from 'es-toolkit/function';
-import { groupBy } from '../../formats/collections';
 import { formatSize } from '../../formats/size';
 import { commentLine, quoteIfNeeded } from '../../formats/words';
 import { shortList } from '../../observation/swarm-problem';
@@ -104,7 +103,7 @@ function findNodeNeeds({ before, changed, isOneNode }: Needs): Assumption[] {
 
   const met = new Set(old.flatMap(listWishes).map(({ id }) => id));
   const wishes = now.flatMap(listWishes).filter(({ id, value }) => !met.has(id) && !examples.includes(value));
-  const placements = [...groupBy(wishes, ({ id }) => id)].flatMap(([id, same]) => {
+  const placements = [...Map.groupBy(wishes, ({ id }) => id)].flatMap(([id, same]) => {
     const { key, value } = same[0] ?? { key: '', value: '' };
     const services = shortList(same.map(({ demand }) => demand.service));
     if (!nodeLabel.test(key)) return stated('node', id, `A node must have ${key} == ${value}, for ${services}.`);

@@ -1,6 +1,5 @@
 // Says which connections share one cause, so that a report can show one problem with one fix.
 
-import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
 import { shortList } from '../../observation/swarm-problem';
@@ -52,7 +51,7 @@ export function causeKey(connection: TriedConnection): string {
 
 /** Groups failing or open connections by their cause, in the order in which the causes first appear. */
 export function groupByCause<Tried extends TriedConnection>(connections: readonly Tried[]): CauseGroup<Tried>[] {
-  return [...groupBy(connections, causeKey).values()].flatMap((same) => {
+  return [...Map.groupBy(connections, causeKey).values()].flatMap((same) => {
     const [first] = same;
     return first ? { ...wordsOf(first, same), code: first.code, fault: first.fault, connections: same } : [];
   });

@@ -1,7 +1,6 @@
 // Collects the connections that a service declares: in its spec, in its files, and through the routes of proxies.
 
 import type { Service } from '../../api';
-import { groupBy } from '../../formats/collections';
 import { inCommand, inLabel, placeName } from '../../formats/place';
 import type { TraefikLabel } from '../../formats/proxies/traefik/labels';
 import { disablesTraefik, isRuleLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
@@ -78,7 +77,7 @@ function knownMentions(find: (isKnown: (host: string) => boolean) => Mention[], 
 }
 
 const distinct = (all: readonly Declared[]): Declared[] =>
-  [...groupBy(all, connectionKey).values()].flatMap((same) => same.slice(0, 1));
+  [...Map.groupBy(all, connectionKey).values()].flatMap((same) => same.slice(0, 1));
 
 function portsOf({ Spec, Endpoint }: Service): Declared[] {
   const ports = Endpoint?.Ports ?? Spec.EndpointSpec?.Ports ?? [];

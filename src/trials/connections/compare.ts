@@ -1,6 +1,5 @@
 // Compares the connections before and after a change, and says how serious each difference is.
 
-import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
 import { placeName } from '../../formats/place';
@@ -144,7 +143,7 @@ function paired(old: readonly TriedConnection[], now: readonly TriedConnection[]
   const gone = new Set(old);
 
   for (const identity of identities) {
-    const candidates = groupBy(gone, (earlier) => String(identity(earlier)));
+    const candidates = Map.groupBy(gone, (earlier) => String(identity(earlier)));
     for (const connection of now.filter((other) => !pairs.has(other))) {
       const earlier = candidates.get(String(identity(connection)))?.find((candidate) => gone.has(candidate));
       if (!earlier) continue;
@@ -368,5 +367,5 @@ function distinct(changes: readonly Change[]): Change[] {
   const problemOf = ({ service, message, connection: { result, cause = message } }: Change) =>
     `${service} ${english(result === 'fails' ? cause : message)}`;
 
-  return [...groupBy(sorted, problemOf).values()].flatMap((same) => same.slice(0, 1));
+  return [...Map.groupBy(sorted, problemOf).values()].flatMap((same) => same.slice(0, 1));
 }

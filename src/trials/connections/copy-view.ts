@@ -1,5 +1,4 @@
 import type { Service, ServiceSpec } from '../../api';
-import { groupBy } from '../../formats/collections';
 import { hiddenValue } from '../../formats/credentials';
 import { attachmentsOf, isRunning } from '../../observation/observation';
 import type { Container } from '../../simulation/daemon';
@@ -81,7 +80,7 @@ export class CopyView {
           return service ? [{ service: service.Spec.Name, engine, container }] : [];
         }),
       );
-    this.#running = groupBy(this.running, ({ service }) => service);
+    this.#running = Map.groupBy(this.running, ({ service }) => service);
     for (const { Spec, Endpoint } of services)
       for (const { Addr = '' } of Endpoint?.VirtualIPs ?? []) this.#owners.set(stripPrefixLength(Addr), Spec.Name);
     for (const { service, container } of this.running)
@@ -167,7 +166,7 @@ export class CopyView {
 
   /** Returns the routes that proxies derive from a service's labels. */
   routesOwnedBy(service: string): readonly ListedRoute[] {
-    this.#routesByOwner ??= groupBy(
+    this.#routesByOwner ??= Map.groupBy(
       [...this.#running.keys()].flatMap((proxy) => this.routesOf(proxy)),
       ({ route }) => route.owner,
     );

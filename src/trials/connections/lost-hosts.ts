@@ -1,5 +1,4 @@
 // Finds the host names for which a route took requests before a change, and no longer does.
-import { groupBy } from '../../formats/collections';
 import type { RouteRequest } from '../../simulation/daemon/proxy-routes';
 import { anyWord } from '../../simulation/daemon/proxy-routes';
 import { memoizeByObject } from '../../simulation/runtime/once';
@@ -33,7 +32,7 @@ export function findLostHosts(earlier: TriedConnection, old: CopyView, now: Copy
   const unnamed = route.requests.filter(({ host }) => !named.has(host) && !host.includes(anyWord));
 
   // A pattern or a default server may take a name that no route spells out.
-  const hosts = [...groupBy(unnamed, ({ host }) => host)].flatMap(([host, requests]) =>
+  const hosts = [...Map.groupBy(unnamed, ({ host }) => host)].flatMap(([host, requests]) =>
     requests.some(isStillTaken) ? [] : host,
   );
   if (hosts.length === 0) return undefined;

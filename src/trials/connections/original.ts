@@ -3,7 +3,6 @@
 import type { Service, ServiceSpec, Task, TaskSpec } from '../../api';
 import { imagesLabel } from '../../api';
 import { stateOf } from '../../diagnosis/state';
-import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
 import type { Observation } from '../../observation/observation';
@@ -41,8 +40,8 @@ export class OriginalSwarm {
     this.services = (cluster.services ?? []).filter(({ Spec }) => Spec.TaskTemplate.ContainerSpec);
     this.relations = new Relations(this.services, cluster.configs);
     this.names = this.relations.names;
-    this.#running = groupBy((cluster.tasks ?? []).filter(isRunning), ({ ServiceID }) => ServiceID);
-    this.#tasks = groupBy(cluster.tasks ?? [], ({ ServiceID }) => ServiceID);
+    this.#running = Map.groupBy((cluster.tasks ?? []).filter(isRunning), ({ ServiceID }) => ServiceID);
+    this.#tasks = Map.groupBy(cluster.tasks ?? [], ({ ServiceID }) => ServiceID);
     this.#byName = new Map(this.services.map((service) => [service.Spec.Name, service]));
   }
 
@@ -64,7 +63,7 @@ export class OriginalSwarm {
     const isSuspect = ([service, connections]: readonly [Service, readonly Declared[]]) =>
       this.tasksOf(service).length < replicasOf(service) ||
       connections.some(({ kind, host }) => kind === 'reference' && this.names.near(service, host).length === 0);
-    const ranked = groupBy(declared, isSuspect);
+    const ranked = Map.groupBy(declared, isSuspect);
 
     const clients = new Set<string>();
     const copied = new Set<Service>();

@@ -1,6 +1,5 @@
 // Lists the ports that a service's own settings, and those of its clients, name for its server.
 import type { Service } from '../../api';
-import { groupBy } from '../../formats/collections';
 import { readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import { containsWords } from '../../formats/word-search';
 import { stackOf } from '../../observation/observation';
@@ -63,7 +62,7 @@ const addressesIn = memoizeByObject((copy: CopyView) => {
       return server && server !== client && !rival && !isInvented ? { server: server.Spec.Name, port } : [];
     }),
   );
-  return groupBy(addresses, ({ server }) => server);
+  return Map.groupBy(addresses, ({ server }) => server);
 });
 
 const exposedPort = /^(\d+)(?:\/tcp)?$/;

@@ -1,7 +1,6 @@
 // Finds the services on which a service's connections may depend, so that a copy can leave out the others.
 import type { Config, Service } from '../../api';
 import { imagesLabel } from '../../api';
-import { groupBy } from '../../formats/collections';
 import { findTraefikReferences, isRuleLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import { decodeUtf8File } from '../../formats/text';
 import { stackOf } from '../../observation/observation';
@@ -169,7 +168,7 @@ export class Relations {
 
 function indexBy(services: readonly Service[], keysOf: (service: Service) => readonly string[]) {
   const entries = services.flatMap((service) => [...new Set(keysOf(service))].map((key) => ({ key, service })));
-  const groups = groupBy(entries, ({ key }) => key);
+  const groups = Map.groupBy(entries, ({ key }) => key);
   return (key: string): Service[] => groups.get(key)?.map(({ service }) => service) ?? [];
 }
 

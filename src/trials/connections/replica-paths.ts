@@ -1,5 +1,4 @@
 // Tries the paths between all replicas of a working connection, because a fault may cut off only some of them.
-import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { tooManyConnections } from '../../rules/connections/too-many';
 import { traceConnection } from '../../simulation/engine/lab/http';
@@ -36,7 +35,7 @@ export function confirmReplicaPaths(copy: CopyView, { kind, service }: Connectio
 
 /** Yields the paths from each node of a client to each server's virtual IP, and to the tasks that this node knows. */
 function* pathsOf(copy: CopyView, from: string, servers: readonly string[]) {
-  const byNode = groupBy(copy.tasksOf(from), ({ engine }) => engine);
+  const byNode = Map.groupBy(copy.tasksOf(from), ({ engine }) => engine);
   const clients = [...byNode.values()].flatMap((tasks) => tasks.slice(0, 1));
 
   for (const server of servers.flatMap((name) => copy.tasksOf(name).slice(0, 1))) {

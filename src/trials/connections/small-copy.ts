@@ -1,6 +1,5 @@
 // Builds a copy of some services on a few nodes, with only the settings that decide their connections.
 import type { Config, Secret, Service, ServiceSpec } from '../../api';
-import { groupBy } from '../../formats/collections';
 import { attachmentsOf, isJob } from '../../observation/observation';
 import { replicasOf } from '../../observation/slots';
 import { copyCluster } from '../copy/copy-cluster';
@@ -83,7 +82,7 @@ export async function copyServices(
 ): Promise<void> {
   const containers = services.map(({ Spec }) => Spec.TaskTemplate.ContainerSpec!);
   for (const { Image = '' } of containers) trial.provideImage(Image);
-  const used = groupBy(services.flatMap(attachmentsOf), ({ Target }) => Target);
+  const used = Map.groupBy(services.flatMap(attachmentsOf), ({ Target }) => Target);
   const networks = swarm.cluster.networks?.filter(({ Id, Name }) => used.has(Id) || used.has(Name));
   const publishers = services.filter(({ Endpoint }) => Endpoint?.Ports?.length);
   const ingress =

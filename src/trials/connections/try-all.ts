@@ -1,7 +1,6 @@
 // Tries all connections of a copy: once for the doctor, or before and after a change.
 
 import type { Service } from '../../api';
-import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { stackOf } from '../../observation/observation';
 import { tooManyConnections } from '../../rules/connections/too-many';
@@ -120,7 +119,7 @@ export async function compareAroundChange(
 ): Promise<() => Promise<ComparedConnections>> {
   // Any connection may change, as through a shared middleware. Those in the scope come first, because of the limit.
   const ordered = (copy: CopyView) => {
-    const groups = groupBy(declaredIn(copy), (connection) => touches(copy, scope, connection));
+    const groups = Map.groupBy(declaredIn(copy), (connection) => touches(copy, scope, connection));
     return [...(groups.get(true) ?? []), ...(groups.get(false) ?? [])];
   };
 

@@ -1,7 +1,6 @@
 // Traces a host name from a task in a swarm's copy to the services that it reaches, with the same code as `lab trace`.
 
 import type { LabHttpResponse, Service, ServiceSpec } from '../../api';
-import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { attachmentsOf, stackOf } from '../../observation/observation';
@@ -79,7 +78,7 @@ export function tryName(copy: CopyView, task: RunningTask, destination: Destinat
 
 function followName(copy: CopyView, task: RunningTask, { host, port = 0, protocol = 'tcp' }: Destination): Outcome {
   const addresses = isAddress(host) ? [host] : hostAddresses(task.container.serverProcess()!, host);
-  const reached = groupBy(addresses, (address) => copy.ownerOf(address));
+  const reached = Map.groupBy(addresses, (address) => copy.ownerOf(address));
   reached.delete(undefined);
   if (reached.size === 0) return withoutOwner(copy, task, host);
   const leadsTo = ([...reached.keys()] as string[]).sort();

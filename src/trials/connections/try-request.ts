@@ -1,6 +1,5 @@
 // Sends the requests of a proxy's route, follows their redirects, and sees which service answers.
 
-import { groupBy } from '../../formats/collections';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
@@ -45,7 +44,7 @@ const maxRedirects = 10;
 /** Tries each host name of a route, until one of its ports and paths works. */
 export function tryRequests(copy: CopyView, trial: RouteTrial): Outcome {
   const { proxy, route } = trial;
-  const byHost = [...groupBy(route.requests, ({ host }) => host).values()];
+  const byHost = [...Map.groupBy(route.requests, ({ host }) => host).values()];
   const outcomes = byHost.flatMap((requests) => tryAlternatives(copy, trial, requests) ?? []);
 
   const best = bestOf(outcomes);

@@ -1,6 +1,5 @@
 // Tries the routes of proxies: those from a service's labels, and those in a proxy's own files.
 
-import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { placeName } from '../../formats/place';
 import { stackOf } from '../../observation/observation';
@@ -84,7 +83,7 @@ export function tryRoute(copy: CopyView, connection: Connection): Outcome {
   // The proxy whose constraints a service meets explains a failure best.
   listed.sort((a, b) => Number(isConstrained(a)) - Number(isConstrained(b)));
 
-  const outcomes = [...groupBy(listed, ({ proxy }) => proxy)].flatMap(([proxy, routes]): Outcome[] => {
+  const outcomes = [...Map.groupBy(listed, ({ proxy }) => proxy)].flatMap(([proxy, routes]): Outcome[] => {
     const tried = worstOf(routes.map((one) => tryOnProxy(copy, one, service)));
     const { url, hops } = tried;
     const outcome = worstOf([tried, { ...judgeProvider(copy, proxy, routes, service), url, hops }]);
@@ -136,7 +135,7 @@ function tryOnProxy(copy: CopyView, listed: ListedRoute, service: string): Outco
     return { ...unknownSetup(proxy.service), ...unknown, result: 'not checked', isPartial: undefined };
   }
 
-  const byService = groupBy(
+  const byService = Map.groupBy(
     route.servers.filter(({ isBackup }) => !isBackup),
     ({ host }) => copy.ownerOf(host) ?? host,
   );

@@ -1,6 +1,5 @@
 // Sorts and formats the results of connection tests, for plans, the doctor and the editor's confirmation dialogs.
 
-import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
 import { placeText } from '../../formats/place';
@@ -30,7 +29,7 @@ export function distinctBrokenConnections(connections: readonly TriedConnection[
   const broken = connections
     .filter(({ result }) => result === 'fails')
     .sort((a, b) => Number(isNewlyBroken(b)) - Number(isNewlyBroken(a)));
-  return [...groupBy(broken, ({ service, cause }) => `${service} ${english(cause!)}`).values()].map(
+  return [...Map.groupBy(broken, ({ service, cause }) => `${service} ${english(cause!)}`).values()].map(
     ([first]) => first!,
   );
 }
@@ -144,7 +143,7 @@ export function reasonLines(connections: readonly TriedConnection[], single = (l
     return `${connection.nextStep} ${isNaming ? english(generalReason(connection)) : openReason(connection).text}`;
   };
 
-  return [...groupBy(foldPortRanges(connections), kindOf).values()].flatMap(([first, ...others]) => {
+  return [...Map.groupBy(foldPortRanges(connections), kindOf).values()].flatMap(([first, ...others]) => {
     if (!first) return [];
 
     const line = say('{0}: {1}', [connectionTitle(first)], [joinSentences(openReason(first), adviceFor(first))]);

@@ -1,6 +1,5 @@
 import type { UpdateState } from '../../api';
 import { compareTaskStates } from '../../api';
-import { groupBy } from '../../formats/collections';
 import { runsNow } from '../../observation/observation';
 import type { Rollout, RolloutTask } from '../../observation/rollout';
 import type { StoredNode, StoredTask } from '../../simulation/swarm/objects';
@@ -75,7 +74,7 @@ export class RolloutRecorder {
 
   progressOf(serviceID: string): Progress {
     const tasks = [...this.#recordOf(serviceID).tasks.values()];
-    const slots = [...groupBy(tasks, ({ slot }) => slot).values()].map((own) =>
+    const slots = [...Map.groupBy(tasks, ({ slot }) => slot).values()].map((own) =>
       own.map(({ states }) => states.at(-1)?.state),
     );
     const restless = slots.filter((states) => !states.includes('running') && !states.includes('pending'));

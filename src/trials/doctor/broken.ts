@@ -2,7 +2,6 @@
 
 import type { Service } from '../../api';
 import type { Observation, SwarmProblem } from '../../diagnosis';
-import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { editFix, joinSentences } from '../../observation/fixes';
@@ -54,8 +53,8 @@ export function withBrokenConnections(
   const broken = connections.filter(
     (connection) => connection.result === 'fails' && (outageOf(connection) || !isReported(connection)),
   );
-  const byClient = groupBy(broken, (connection) => (outageOf(connection) ? undefined : failureOf(connection)));
-  const lostSites = groupBy(
+  const byClient = Map.groupBy(broken, (connection) => (outageOf(connection) ? undefined : failureOf(connection)));
+  const lostSites = Map.groupBy(
     connections.filter((connection) => connection.code === noTask.code && isSite(connection)),
     ({ fault }) =>
       problems.find(
@@ -69,7 +68,7 @@ export function withBrokenConnections(
       ?.map((route) => ({ name: nameSite(route, byName.get(route.service)), isDown: true }));
     return sites ? { ...problem, sites } : problem;
   };
-  const unserved = groupBy(
+  const unserved = Map.groupBy(
     connections.filter((connection) => connection.code === noTask.code && isReported(connection)),
     failureOf,
   );

@@ -1,6 +1,5 @@
 // Gives the faults of the real nodes to the results of a small copy, which has other nodes.
 import type { Observation } from '../../diagnosis';
-import { groupBy } from '../../formats/collections';
 import { isRunning, nodeNameOf, tasksByService } from '../../observation/observation';
 import { describeTrouble } from '../../rules/codes';
 import { gossipTrouble } from '../../rules/networks/gossip-port-closed';
@@ -18,7 +17,7 @@ export function judgeCutOffNodes(
   const ids = new Map(swarm.services?.map(({ ID, Spec }) => [Spec.Name, ID]));
   const findNodes = (services: readonly string[]) => {
     const tasks = services.flatMap((name) => tasksByService(swarm).get(ids.get(name) ?? '') ?? []).filter(isRunning);
-    return [...groupBy(tasks, (task) => nodeNameOf(swarm, task))].map(([name, own]) => ({
+    return [...Map.groupBy(tasks, (task) => nodeNameOf(swarm, task))].map(([name, own]) => ({
       name,
       isCutOff: own.some(({ NodeID = '' }) => cutOff.includes(NodeID)),
     }));

@@ -1,5 +1,4 @@
 // Lets the judge decide about the doctor's problems. The exit status, the headline and every format follow from that.
-import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/swarm-problem';
 import type { Gate } from '../../problems/gate';
@@ -62,7 +61,7 @@ export function judgeSwarm(
 function foldSpecs(findings: readonly Finding[]): Finding[] {
   const keyOf = (one: Finding) => (one.problem.kind === 'spec' ? [one.code, one.level, one.outcome].join() : one);
 
-  return [...groupBy(findings, keyOf).values()].flatMap((same) => {
+  return [...Map.groupBy(findings, keyOf).values()].flatMap((same) => {
     const [first, ...rest] = same;
     if (!first || rest.length === 0) return same;
 

@@ -1,5 +1,4 @@
 // Makes one problem of the routes that fail for one cause, and of the errors behind them.
-import { groupBy } from '../../formats/collections';
 import { english, say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
 import type { Advice } from '../../observation/fixes';
@@ -20,7 +19,7 @@ export function joinOutages(
   const others = new Set(problems.filter((problem) => !ofRoutes.includes(problem)));
 
   // Routes fail for one cause if the deepest error behind them is the same.
-  const byCause = groupBy(ofRoutes, (problem) => {
+  const byCause = Map.groupBy(ofRoutes, (problem) => {
     const [deepest] = listOutages(problem)[0]?.evidence ?? [];
     return deepest && isUnexplained(problem) ? english(deepest) : problem;
   });

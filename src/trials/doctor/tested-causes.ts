@@ -2,7 +2,6 @@
 
 import type { Service } from '../../api';
 import type { SwarmProblem } from '../../diagnosis';
-import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
 import { minute } from '../../observation/ends';
@@ -184,7 +183,7 @@ export function withTestedCauses(
 
 /** An error in a log becomes evidence of the problem that reports its cause for the whole swarm. */
 function foldLoggedErrors(problems: readonly ExaminedProblem[]): ExaminedProblem[] {
-  const byCause = groupBy(problems, ({ code, confirmed }) =>
+  const byCause = Map.groupBy(problems, ({ code, confirmed }) =>
     code === repeatedError.code ? problems.find((other) => other.code === confirmed?.code) : undefined,
   );
   return (byCause.get(undefined) ?? []).map((problem) => {

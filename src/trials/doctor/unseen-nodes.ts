@@ -1,7 +1,6 @@
 // Says in one line which nodes a report didn't see, and what it lacks for that reason.
 
 import type { Service } from '../../api';
-import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
@@ -49,7 +48,7 @@ export function describeUnseenNodes(
   const [first] = gaps;
   if (!first) return [];
 
-  const byTopic = groupBy(gaps, ({ topic }) => topic);
+  const byTopic = Map.groupBy(gaps, ({ topic }) => topic);
   const lacks = topics.flatMap((topic) => {
     const names = byTopic.get(topic)?.map(({ service }) => service);
     return names ? wordings[topic](shortList(names, 3)) : [];

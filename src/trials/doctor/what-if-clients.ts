@@ -1,5 +1,4 @@
 // Follows an outage from a server to the services that need it.
-import { groupBy } from '../../formats/collections';
 import { compareNatural } from '../../formats/natural';
 import type { TriedConnection } from '../connections/connection';
 
@@ -28,7 +27,7 @@ export function withClients(
   const links = connections
     .filter(({ kind, result }) => (kind === 'reference' || kind === 'upstream') && result !== 'fails')
     .flatMap(({ service, leadsTo = [] }) => leadsTo.map((server) => ({ client: service, server, servers: leadsTo })));
-  const linksTo = groupBy(links, ({ server }) => server);
+  const linksTo = Map.groupBy(links, ({ server }) => server);
 
   const affected = new Map(outages.map((outage) => [outage.service, outage]));
   const lengthFor = (service: string) => lengthOf(affected.get(service) ?? { service, seconds: 0 });

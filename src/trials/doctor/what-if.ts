@@ -1,5 +1,4 @@
 import type { Node, Service, Task } from '../../api';
-import { groupBy } from '../../formats/collections';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
@@ -79,7 +78,7 @@ export async function whatIf({ state, stack, progress, ...options }: WhatIfOptio
   const nodes = (cluster.nodes ?? [])
     .filter((node) => !isDown(node))
     .sort((a, b) => compareNatural(hostnameOf(a), hostnameOf(b)));
-  const tasksByNode = groupBy(cluster.tasks?.filter(isRunning) ?? [], ({ NodeID }) => NodeID);
+  const tasksByNode = Map.groupBy(cluster.tasks?.filter(isRunning) ?? [], ({ NodeID }) => NodeID);
   const losses: PowerLoss[] = [];
   const uncopied: string[] = [];
   for (const node of nodes) {
@@ -134,8 +133,8 @@ export async function whatIf({ state, stack, progress, ...options }: WhatIfOptio
 type HitService = Succession & { readonly before: Service };
 
 function servicesHit(lost: readonly Task[], cluster: ClusterView): HitService[] {
-  const byService = groupBy(cluster.tasks ?? [], ({ ServiceID }) => ServiceID);
-  const hit = [...groupBy(lost, ({ ServiceID }) => ServiceID)].flatMap(([id, stopped]) => {
+  const byService = Map.groupBy(cluster.tasks ?? [], ({ ServiceID }) => ServiceID);
+  const hit = [...Map.groupBy(lost, ({ ServiceID }) => ServiceID)].flatMap(([id, stopped]) => {
     const before = byID(cluster.services, id);
     if (!before || isJob(before)) return [];
 
@@ -211,7 +210,7 @@ function dataOf(hit: readonly HitService[], cluster: ClusterView): PowerLoss['da
     hit.filter(({ before }) => !isGlobal(before)),
   );
 
-  return [...groupBy(left, ({ services }) => services[0])].map(([service, all]) => {
+  return [...Map.groupBy(left, ({ services }) => services[0])].map(([service, all]) => {
     const sourcesIn = (wanted: DataProblem['storage']) =>
       all.filter(({ storage }) => storage === wanted).map(({ volume }) => volume);
     const lost = sourcesIn('anonymous');

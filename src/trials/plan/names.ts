@@ -1,4 +1,3 @@
-import { groupBy } from '../../formats/collections';
 import type { TrialCluster } from '../copy/trial-cluster';
 
 /** A name that containers of a service can no longer resolve. */
@@ -39,8 +38,8 @@ function readNames(trial: TrialCluster) {
     .flatMap(({ Spec: { Name, TaskTemplate } }) =>
       (TaskTemplate.Networks ?? []).map(({ Target, Aliases = [] }) => ({ Name, Target, names: [Name, ...Aliases] })),
     );
-  const byService = groupBy(joined, ({ Name }) => Name);
-  const byNetwork = groupBy(joined, ({ Target }) => Target);
+  const byService = Map.groupBy(joined, ({ Name }) => Name);
+  const byNetwork = Map.groupBy(joined, ({ Target }) => Target);
 
   const own = (service: string) => byService.get(service) ?? [];
   const near = (service: string) => own(service).flatMap(({ Target }) => byNetwork.get(Target) ?? []);

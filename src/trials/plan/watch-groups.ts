@@ -1,6 +1,5 @@
 // Tries a stack's connections before and after its deployment.
 
-import { groupBy } from '../../formats/collections';
 import { hiddenValue } from '../../formats/credentials';
 import { stackOf } from '../../observation/observation';
 import type { ClusterView } from '../../stack/checks';
@@ -45,8 +44,8 @@ export async function watchGroups(
   const compare = await compareAroundChange(trial, scope, isHidden, examplesOf, hintsOf);
   return async (groups) => {
     const compared = await compare();
-    const connections = groupBy(compared.connections, (connection) => groupOf(connection, groups));
-    const changes = groupBy(compared.changes, ({ connection }) => groupOf(connection, groups));
+    const connections = Map.groupBy(compared.connections, (connection) => groupOf(connection, groups));
+    const changes = Map.groupBy(compared.changes, ({ connection }) => groupOf(connection, groups));
 
     const stacks = new Map(
       [...former, ...trial.all('service')].map((service) => [service.Spec.Name, stackOf(service)]),

@@ -1,5 +1,4 @@
 // Tries proposed steps on copies, until a connection works and nothing else has got worse.
-import { groupBy } from '../../formats/collections';
 import { placeName } from '../../formats/place';
 import type { ConnectionStep, Fix } from '../../problems/fix';
 import { otherPort } from '../../rules/ports/other-port';
@@ -103,8 +102,8 @@ function isRepaired(
 }
 
 function hasHarmed(before: TriedState, after: TriedState): boolean {
-  const earlier = groupBy(before.connections, addressKey);
-  const later = groupBy(after.connections, addressKey);
+  const earlier = Map.groupBy(before.connections, addressKey);
+  const later = Map.groupBy(after.connections, addressKey);
 
   const isNewFailure = (one: TriedConnection) =>
     one.result === 'fails' && !earlier.get(addressKey(one))?.some(({ result }) => result === 'fails');

@@ -1,6 +1,5 @@
 // Words the changed settings of a plan, and the course of its tasks.
 
-import { groupBy } from '../../formats/collections';
 import { formatDuration } from '../../formats/duration';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
@@ -81,7 +80,7 @@ export const rolloutLines = (plan: Plan): string[] => plan.rollouts.flatMap((rol
 
 /** Formats a rollout with one line per slot, listing the slot's tasks in order. */
 function slotLines({ service, tasks, before, lowest, updates }: PlannedRollout, { pending }: Plan): string[] {
-  const slots = [...groupBy(tasks, ({ slot }) => slot)];
+  const slots = [...Map.groupBy(tasks, ({ slot }) => slot)];
   const lines = slots.slice(0, maxSlots).map(([slot, own]) => {
     const isWaiting = pending.some((task) => task.service === service && task.slot === slot);
     return `${String(slot).padEnd(4)} ${slotText(own, isWaiting)}`;

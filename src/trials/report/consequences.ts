@@ -1,6 +1,5 @@
 // Sorts what a change does, for a dialog that has room for only a few lines.
 
-import { groupBy } from '../../formats/collections';
 import { shownText } from '../../formats/credentials';
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/swarm-problem';
@@ -38,7 +37,7 @@ export function consequencesOf(plan: JudgedPlan, report: PlanReport, words: Word
     first ? [{ level, text: first.text, others: othersText(first, rest, words) }] : [];
   const problemsWith = (isOld: boolean) => {
     const chosen = report.problems.filter((problem) => Boolean(problem.isOld) === isOld);
-    const kinds = groupBy(chosen, ({ kind, level, code }) =>
+    const kinds = Map.groupBy(chosen, ({ kind, level, code }) =>
       [level, kind === 'file' || kind === 'effect' ? code : kind].join(),
     );
     return [...kinds.values()].flatMap((same) =>

@@ -1,6 +1,5 @@
 // The sentences that count what a report doesn't list.
 
-import { groupBy } from '../../formats/collections';
 import type { Difference } from '../compare/comparison';
 import type { Assumption, AssumptionKind } from '../complete/fitting/assumption';
 import type { Outcome } from '../connections/connection';
@@ -23,7 +22,7 @@ const resultWords: readonly (readonly [ArrowStatus, one: string, several: string
 
 /** Returns "1 connection works.", or "Of 35 connections, 2 fail and 33 work." */
 export function connectionCount(connections: readonly Pick<Outcome, 'result' | 'isPartial'>[]): string | undefined {
-  const byStatus = groupBy(connections, ({ result, isPartial }) =>
+  const byStatus = Map.groupBy(connections, ({ result, isPartial }) =>
     result === 'works' && isPartial ? 'partly checked' : result,
   );
   const counts = resultWords.flatMap(([status, one, several]) => {
@@ -60,7 +59,7 @@ const spelledOut: readonly AssumptionKind[] = ['ordinary-proxy', 'proxy'];
 /** Counts assumptions by kind, in one line. */
 export function assumptionSentences(assumptions: readonly Assumption[]): string[] {
   const sentences = assumptions.filter(({ kind }) => spelledOut.includes(kind)).flatMap(({ text }) => text ?? []);
-  const byKind = groupBy(assumptions, ({ kind }): string => kind);
+  const byKind = Map.groupBy(assumptions, ({ kind }): string => kind);
 
   const counts = Object.entries(assumptionNouns).flatMap(([kind, nouns]) => {
     const names = [...new Set(byKind.get(kind)?.map(({ name }) => name))];

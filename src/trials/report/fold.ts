@@ -1,6 +1,5 @@
 // Gives problems that differ only in their place one entry. This comes last, and changes no judgement.
 
-import { groupBy } from '../../formats/collections';
 import { fileLineText } from '../../formats/file-line';
 import type { Message, MessageValue } from '../../formats/message';
 import { say } from '../../formats/message';
@@ -53,7 +52,7 @@ export function foldProblems<One extends Judgement, Drawn extends Entry>(
   );
 
   return [
-    ...[...groupBy(others, likenessOf).values()].flatMap((same) => joinPlaces(same.map(toEntry), words, isVerbose)),
+    ...[...Map.groupBy(others, likenessOf).values()].flatMap((same) => joinPlaces(same.map(toEntry), words, isVerbose)),
     ...joinNodeData(judgements.filter(isAboutNodeData).map(toEntry), words),
   ];
 }
@@ -63,7 +62,7 @@ export function mergeRepeats<One extends Judgement>(all: readonly One[], takes =
   const keyOf = (one: One) =>
     isFileProblem(one.problem) && takes(one.problem) ? [one.code, one.level, one.outcome, one.excuse].join() : one;
 
-  return [...groupBy(all, keyOf)].flatMap(([key, same]) => {
+  return [...Map.groupBy(all, keyOf)].flatMap(([key, same]) => {
     const [first] = same;
     if (!first || key === first) return same;
 
@@ -95,7 +94,7 @@ function joinPlaces<One extends Entry>([first, ...rest]: readonly One[], words: 
 
 /** Data on one node is one decision for a whole project. */
 function joinNodeData<One extends Entry>(all: readonly One[], words: Words): One[] {
-  const entries = [...groupBy(all, ({ code, level }) => `${code} ${level}`).values()].flatMap((same) =>
+  const entries = [...Map.groupBy(all, ({ code, level }) => `${code} ${level}`).values()].flatMap((same) =>
     joinPlaces(same, words),
   );
   const last = entries.findLast(({ level }) => level === 'warning');

@@ -1,6 +1,5 @@
 // Builds the report of what the stack files alone show.
 
-import { groupBy } from '../../formats/collections';
 import { english } from '../../formats/message';
 import type { Judgement } from '../../problems/judgement';
 import { byLevel } from '../../problems/level';
@@ -23,7 +22,7 @@ export function listFileEntries(judgements: readonly FileJudgement[], isVerbose 
 }
 
 export function countNotes(notes: readonly { readonly code?: string | undefined }[]): string[] {
-  const codes = [...groupBy(notes, ({ code }) => code)].map(([code, { length }]) =>
+  const codes = [...Map.groupBy(notes, ({ code }) => code)].map(([code, { length }]) =>
     length > 1 ? `${code} (${length})` : code,
   );
   return codes.length > 0 ? [`Notes: ${codes.join(', ')}. Add --notes to see them.`] : [];

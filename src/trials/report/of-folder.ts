@@ -1,6 +1,5 @@
 // Builds the report of a folder's plans: problems get the room, and the rest gets a count.
 
-import { groupBy } from '../../formats/collections';
 import { english } from '../../formats/message';
 import { revertedChange } from '../../rules/updates/reverted-change';
 import type { JudgedPlan } from '../plan/plan';
@@ -138,7 +137,9 @@ function noteOn(plan: JudgedPlan, isTroubled: boolean): string {
   if (plan.isUntried) return 'not checked';
   if (hasFailure(plan)) return 'would fail';
 
-  const services = groupBy(plan.services ?? [], ({ change, isUnknown }): string => (isUnknown ? 'unknown' : change));
+  const services = Map.groupBy(plan.services ?? [], ({ change, isUnknown }): string =>
+    isUnknown ? 'unknown' : change,
+  );
   const counts = Object.entries(changeWords).flatMap(([change, word]) => {
     const count = services.get(change)?.length;
     return count ? counted(count, `${word} service`) : [];

@@ -1,6 +1,5 @@
 // Builds the report of a running swarm.
 
-import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english } from '../../formats/message';
 import { oneLine } from '../../formats/one-line';
@@ -75,7 +74,7 @@ export function reportOfFailedStack(judged: JudgedSwarm): Report {
 
 /** Returns one entry for each kind of note. A note about a task quotes its log, so it stands alone. */
 function noteEntries(notes: readonly Judgement<SwarmProblem>[]): Entry[] {
-  return [...groupBy(notes, (note) => (note.problem.task ? note : note.code)).values()].flatMap(
+  return [...Map.groupBy(notes, (note) => (note.problem.task ? note : note.code)).values()].flatMap(
     ([first, ...others]) => {
       const names = others.map(({ problem }) => problem.subject.name);
       const more = names.length > 0 ? ` The same goes for ${shortList(names, 3)}.` : '';

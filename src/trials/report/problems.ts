@@ -1,6 +1,5 @@
 // Words the problems of plans, gives each cause one entry, and sorts them.
 
-import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import type { Judgement } from '../../problems/judgement';
 import { breaks, levels } from '../../problems/level';
@@ -46,7 +45,7 @@ export function problemsOf(plans: readonly JudgedPlan[], options: ProblemOptions
   );
   const connections = found.filter(({ judgement }) => isBrokenConnection(judgement.problem));
   const others = found.filter((one) => !connections.includes(one));
-  const sameCause = groupBy([...connections, ...others], (one) => keyOf(findEffect(one, connections) ?? one));
+  const sameCause = Map.groupBy([...connections, ...others], (one) => keyOf(findEffect(one, connections) ?? one));
 
   const entries = [...sameCause.values()].flatMap(([first, ...rest]) => (first ? joined(first, rest, options) : []));
   return worstFirst(entries);

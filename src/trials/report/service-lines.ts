@@ -1,5 +1,4 @@
 // Says in one line for each service what a change does to it. The fields already hide their credentials.
-import { groupBy } from '../../formats/collections';
 import { listChanges } from '../../stack/change/change-line';
 import type { Plan } from '../plan/plan';
 import type { ServicePlan } from '../plan/services';
@@ -21,7 +20,7 @@ export function serviceLines(plans: readonly Plan[], outages: ReadonlyMap<string
   };
 
   const changed = plans.flatMap(({ services = [] }) => services).filter(({ change }) => change !== 'none');
-  return [...groupBy(changed, describe)].map(([what, same]) => ({
+  return [...Map.groupBy(changed, describe)].map(([what, same]) => ({
     message: `${[...new Set(same.map(({ service }) => service))].join(', ')}: ${what}`,
   }));
 }

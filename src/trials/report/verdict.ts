@@ -1,6 +1,5 @@
 // The one answer to "would it work?", for the first line, the page and the dialog.
 
-import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/swarm-problem';
@@ -91,7 +90,7 @@ export function listDrawbacks(plan: JudgedPlan): string[] {
     (one) => stops(one) || breaks(one.age === 'old' ? one.problem : one) || causeOf(one)?.isInHeadline,
   );
 
-  return [...groupBy(drawbacks.sort(byLevel), ({ clause = 'the plan has a warning' }) => clause)].map(
+  return [...Map.groupBy(drawbacks.sort(byLevel), ({ clause = 'the plan has a warning' }) => clause)].map(
     ([clause, { length }]) =>
       length > 1 && severalConnections[clause] ? `${length} ${severalConnections[clause]}` : clause,
   );

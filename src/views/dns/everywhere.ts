@@ -1,7 +1,6 @@
 // Asks for one name from each service on each of its nodes.
 import { EngineApiError } from '../../client/transport';
 import type { RealAnswer } from '../../diagnosis/probe/dns-tools';
-import { groupBy } from '../../formats/collections';
 import { shownText } from '../../formats/credentials';
 import { shortList } from '../../observation/swarm-problem';
 import { formatDateTime } from '../model/age';
@@ -87,7 +86,7 @@ async function markRealAnswer(question: Question, expected: ExpectedAnswer, got:
 }
 
 const describeFailures = (failures: readonly { readonly place: string; readonly error: Error }[]): Cause[] =>
-  [...groupBy(failures, ({ error }) => error.message)].map(([message, same]) => ({
+  [...Map.groupBy(failures, ({ error }) => error.message)].map(([message, same]) => ({
     text: t('The lookup didn’t run in {0}: {1}', shortList(same.map(({ place }) => place)), shownText(message)),
   }));
 

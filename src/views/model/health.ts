@@ -1,7 +1,6 @@
 import type { Service, Task } from '../../api';
 import type { Observation, ServiceProblem, ServiceState } from '../../diagnosis';
 import { stateOf } from '../../diagnosis';
-import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { runsNow } from '../../observation/observation';
 import { shortfallOf } from '../../observation/room';
@@ -135,7 +134,7 @@ export class Health {
     if (results?.tried === before) return false;
 
     const hadConnections = this.#connections.size > 0;
-    this.#connections = groupBy(results?.tried ?? [], ({ service }) => service);
+    this.#connections = Map.groupBy(results?.tried ?? [], ({ service }) => service);
     return hadConnections || this.#connections.size > 0;
   }
 

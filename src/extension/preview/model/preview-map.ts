@@ -1,5 +1,4 @@
 // Adds to a preview's map what no connection shows: the refused stacks, the services that wouldn't run, and other harm.
-import { groupBy } from '../../../formats/collections';
 import type { FileLine } from '../../../formats/file-line';
 import { fileLineText } from '../../../formats/file-line';
 import { say } from '../../../formats/message';
@@ -37,7 +36,7 @@ export function previewMap(preview: Preview): MapContent {
     line: at && { id: lines.indexOf(at), text: fileLineText({ ...at, file: pathEnd.exec(at.file)?.[0] ?? at.file }) },
   });
   const reasons = new Map(failures.map((failure) => [failure.service, reasonOf(failure)]));
-  const unread = groupBy(
+  const unread = Map.groupBy(
     preview.missingFiles.map(({ service, name }, index) => ({
       service,
       text: t('{0} is missing', name),
@@ -87,7 +86,7 @@ function failureProblems(failures: readonly PlanFailure[]): MapProblem[] {
   const causeOf = ({ code, evidence, fix, service }: PlanFailure) =>
     JSON.stringify([code, fix, evidence.length > 0 ? evidence : service]);
 
-  return [...groupBy(failures, causeOf).values()].flatMap((same) => {
+  return [...Map.groupBy(failures, causeOf).values()].flatMap((same) => {
     const [first, second] = same;
     if (!first) return [];
 

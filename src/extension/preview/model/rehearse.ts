@@ -1,7 +1,6 @@
 // Runs the preview's trial for *Run All Stacks*, and lists what the trial had to assume.
 
 import type { ProfileName, ServiceSpec } from '../../../api';
-import { groupBy } from '../../../formats/collections';
 import { imagesTextsFor } from '../../../simulation/daemon/images/catalogue-file';
 import type { Outcome } from '../../../simulation/swarm/precedent';
 import { isFailure } from '../../../simulation/swarm/precedent';
@@ -85,7 +84,7 @@ function faultsOf({ connections, services, failures, refused }: Preview): Map<st
     ...failing.map((one) => ({ stack: stacks.get(culpritOf(one)) ?? one.service, what: connectionKey(one) })),
   ];
 
-  const byStack = [...groupBy(faults, ({ stack }) => stack)];
+  const byStack = [...Map.groupBy(faults, ({ stack }) => stack)];
   return new Map(
     byStack.map(([stack, own]) => [
       stack,

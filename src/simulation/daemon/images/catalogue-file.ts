@@ -1,5 +1,5 @@
 import { parseDocument, visit } from 'yaml';
-import { groupBy, isRecord } from '../../../formats/collections';
+import { isRecord } from '../../../formats/collections';
 import { isImageReference, parseReference } from '../../../formats/reference';
 import type { Description } from './description';
 import { CatalogueError, readDescription } from './description';
@@ -71,8 +71,8 @@ const repositoryOf = (image: string): string => (isImageReference(image) ? parse
 export function imagesTextsFor(text: string, wanted: readonly string[]): Map<string, string> {
   const { images, records } = sectionsOf(text);
   const entries = (images ?? []) as readonly { readonly name: string; readonly like?: string }[];
-  const entriesOf = groupBy(entries, ({ name }) => repositoryOf(name));
-  const recordsOf = groupBy(records, ({ name }) => repositoryOf(name));
+  const entriesOf = Map.groupBy(entries, ({ name }) => repositoryOf(name));
+  const recordsOf = Map.groupBy(records, ({ name }) => repositoryOf(name));
   const texts = new Map<string, string>();
 
   for (const image of wanted) {

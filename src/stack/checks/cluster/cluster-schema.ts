@@ -6,7 +6,7 @@ import * as z from 'zod/mini';
 import type { Config, NetworkResource, Node, PortConfig, Secret, Service, Task } from '../../../api';
 import { allArchitectures, architectureOf, kernelName } from '../../../api';
 import type { VolumeSummary } from '../../../client/engine-client';
-import { groupBy, isRecord } from '../../../formats/collections';
+import { isRecord } from '../../../formats/collections';
 import { parseStackPorts } from '../../../formats/ports';
 import { parseCpus, parseSize } from '../../../formats/size';
 import { readImageRecord } from '../../../simulation/daemon/images/records';
@@ -327,7 +327,7 @@ function inspected(): Shape<ClusterView> {
   });
 
   return converted(listOf(object), (objects) =>
-    Object.fromEntries([...groupBy(objects, findKind)].filter(([kind]) => kind)),
+    Object.fromEntries([...Map.groupBy(objects, findKind)].filter(([kind]) => kind)),
   );
 }
 

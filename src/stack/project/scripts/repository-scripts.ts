@@ -1,5 +1,5 @@
 // Finds and reads the files of a repository that may have commands: scripts, pipelines and manuals.
-import { groupBy, isRecord } from '../../../formats/collections';
+import { isRecord } from '../../../formats/collections';
 import { say } from '../../../formats/message';
 import { decodeTextFile } from '../../../formats/text';
 import { memoizeByObject } from '../../../simulation/runtime/once';
@@ -101,7 +101,7 @@ export class RepositoryScripts {
     const tooLarge = say('the search for deploy and build commands has a limit of 1 MB for a file');
 
     const files: (ScriptFile & { readonly depth: number })[] = [];
-    for (const [kind, paths] of groupBy(this.paths, kindOf)) {
+    for (const [kind, paths] of Map.groupBy(this.paths, kindOf)) {
       if (kind === undefined) continue;
 
       const nearest = paths.map((path) => ({ path, depth: pathParts(path).length })).sort((a, b) => a.depth - b.depth);

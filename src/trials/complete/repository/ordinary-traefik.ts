@@ -1,5 +1,4 @@
 // Writes the stack of an ordinary Traefik that fits the labels of other stacks.
-import { groupBy } from '../../../formats/collections';
 import type { TraefikLabel, TraefikReference } from '../../../formats/proxies/traefik/labels';
 import {
   findTraefikReferences,
@@ -133,7 +132,7 @@ function networksFor(routed: readonly Member[]): string[] {
     uses = routed.flatMap((member) => networksOf(member.service).map((key) => fullName(member, key)));
 
   const misspelt = rarerSpellings(uses);
-  const counted = [...groupBy(uses, (name) => name)].filter(([name]) => !misspelt.has(name));
+  const counted = [...Map.groupBy(uses, (name) => name)].filter(([name]) => !misspelt.has(name));
   return counted.sort(([, a], [, b]) => b.length - a.length).map(([name]) => name);
 }
 

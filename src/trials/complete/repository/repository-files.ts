@@ -1,5 +1,4 @@
 // Finds the repository's files for the paths that services mount from the nodes, and for external configs.
-import { groupBy } from '../../../formats/collections';
 import { isAtOrBelow } from '../../../formats/paths';
 import { folderOf, toAbsolutePath } from '../../../stack/compose/paths';
 import type { ComposeConfig, ComposeMount } from '../../../stack/compose/types';
@@ -54,7 +53,7 @@ export class RepositoryFiles {
     for (const folder of folders) folders.add(folderOf(folder));
 
     const inner = [...folders].filter((folder) => folder.length > this.repository.root.length);
-    this.#knownNames = groupBy([...this.#files, ...inner], baseName);
+    this.#knownNames = Map.groupBy([...this.#files, ...inner], baseName);
     return this.#knownNames;
   }
 
@@ -207,6 +206,6 @@ function copiesOfMounts(
   }
 
   // One file isn't the copy of two paths.
-  const unique = [...groupBy(guessed, ([, own]) => own).values()].filter(({ length }) => length === 1);
+  const unique = [...Map.groupBy(guessed, ([, own]) => own).values()].filter(({ length }) => length === 1);
   return new Map([...unique.flat(), ...stated]);
 }

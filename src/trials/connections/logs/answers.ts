@@ -1,6 +1,5 @@
 // Judges routes by the answers that their visitors got.
 
-import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
 import { joinSentences } from '../../../observation/fixes';
@@ -82,10 +81,10 @@ export function collectAnswers(tried: readonly TriedConnection[], logged: Logged
   const { now } = logged.swarm;
   const byRoute = new Map<TriedConnection, RouteAnswers>();
   const unread: Message[] = [];
-  const byClient = groupBy(tried, ({ service }) => service);
+  const byClient = Map.groupBy(tried, ({ service }) => service);
   const nameOf = (route: TriedConnection) => nameSite(route, logged.service(route.service));
 
-  for (const [proxy, routes] of groupBy(tried, (route) => findProxy(route, logged))) {
+  for (const [proxy, routes] of Map.groupBy(tried, (route) => findProxy(route, logged))) {
     if (!proxy) continue;
 
     const findRoutes = createRouteFinder(routes, logged);
@@ -95,7 +94,7 @@ export function collectAnswers(tried: readonly TriedConnection[], logged: Logged
     const routed = ofProxy.map((request) => ({ request, takers: findRoutes(request) }));
     const taken = routed.flatMap((entry) => entry.takers.map((route) => ({ ...entry, route })));
 
-    const byTaker = groupBy(taken, (entry) => entry.route);
+    const byTaker = Map.groupBy(taken, (entry) => entry.route);
 
     for (const route of routes) {
       const change = route.kind === 'route' ? findRouteChange(logged.service(route.service)) : undefined;

@@ -1,7 +1,6 @@
 // Judges a client's connections by the errors that it keeps logging about their servers.
 
 import type { Task } from '../../../api';
-import { groupBy } from '../../../formats/collections';
 import { say } from '../../../formats/message';
 import { minute } from '../../../observation/ends';
 import type { LoggedLine } from '../../../observation/logs';
@@ -53,7 +52,7 @@ export function judgeClient(
       meantBy(line.complaint, connections, logged).map((connection) => ({ connection, line })),
     );
 
-    for (const [connection, own] of groupBy(blamed, (entry) => entry.connection)) {
+    for (const [connection, own] of Map.groupBy(blamed, (entry) => entry.connection)) {
       const errors = own.map(({ line }) => line);
       if (verdicts.get(connection)?.quote || !stillContinues(connection, errors, lines, logged)) continue;
 
@@ -121,7 +120,7 @@ export function meantBy(
 
 /** Returns the last line that has come before, apart from its numbers. One stack trace doesn't repeat a line. */
 function lastRepeated(lines: readonly ComplainingLine[]): ComplainingLine | undefined {
-  const alike = groupBy(lines, ({ text }) => stripNumbers(text));
+  const alike = Map.groupBy(lines, ({ text }) => stripNumbers(text));
   const repeated = [...alike.values()].flatMap((same) => same.slice(1));
   // Lines about different requests differ in their words, but have times of their own.
   const isSpread = (lines.at(-1)?.time ?? 0) - (lines[0]?.time ?? 0) >= times.moment;

@@ -1,7 +1,6 @@
 // Corrects the results of a copy with what the running tasks have logged.
 
 import type { Service } from '../../../api';
-import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
 import { english, say } from '../../../formats/message';
 import type { RepeatedError } from '../../../observation/logged-errors';
@@ -87,7 +86,7 @@ export async function withLogEvidence(
   // An outside host matters as much as the visitors notice it.
   const isHandled = ({ service, host, leadsTo = [] }: TriedConnection) =>
     served.has(service) && leadsTo.length === 0 && host.includes('.') && !logged.isOwnHost(host);
-  const calls = groupBy(
+  const calls = Map.groupBy(
     declared.filter((one) => isByName(one) && (one.kind === 'upstream' || !isHandled(one))),
     ({ service }) => service,
   );
@@ -98,7 +97,7 @@ export async function withLogEvidence(
     (one) => found.get(one) ?? chooseVerdict(one, ofClients.get(one), routes.get(one), logged),
   );
 
-  const allCalls = groupBy(tried.filter(isByName), ({ service }) => service);
+  const allCalls = Map.groupBy(tried.filter(isByName), ({ service }) => service);
   const outages = new Map<string, Outage>();
   const risen: RisenErrors[] = [];
   for (const [route, { answers, verdict }] of routes) {
@@ -341,7 +340,7 @@ function describeUnread(names: readonly string[], logged: LoggedSwarm): Message[
   const silent = names.filter(
     (name) => logged.tasksOf(name).length > 0 && logged.logsOf(name).every(({ lines }) => lines.length === 0),
   );
-  const byDriver = groupBy(silent, (name) => {
+  const byDriver = Map.groupBy(silent, (name) => {
     const driver = logged.tasksOf(name)[0]?.Spec.LogDriver?.Name ?? '';
     return readableDrivers.includes(driver) ? undefined : driver;
   });

@@ -1,6 +1,5 @@
 // Explains a failing route by the errors that rose with its failures, and by a change just before them.
 import type { Task } from '../../../api';
-import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
 import type { LoggedLine, ReadLogs } from '../../../observation/logs';
@@ -133,9 +132,9 @@ function findRisenErrors(
 
   for (const { task, lines } of logged.logsOf(service)) {
     const usual = before.get(task);
-    const earlier = groupBy(usual ?? [], ({ text }) => patternOf(text));
+    const earlier = Map.groupBy(usual ?? [], ({ text }) => patternOf(text));
     const recent = lines.filter(({ time = now }) => time >= start);
-    const risen = [...groupBy(recent, ({ text }) => patternOf(text))].filter(([pattern, same]) => {
+    const risen = [...Map.groupBy(recent, ({ text }) => patternOf(text))].filter(([pattern, same]) => {
       const text = same.at(-1)?.text ?? '';
       if (!isEvidence(text) || (same.length === 1 && !same.some(isTimely))) return false;
       if (!usual) return !logged.isDataServer(service) || provesCause(text);

@@ -1,5 +1,4 @@
 // Judges each page of a route against its own past, because static files and a health page can hide a dead API.
-import { groupBy } from '../../../formats/collections';
 import { minute } from '../../../observation/ends';
 import { abandoned, isProxyAnswer } from './access-log';
 import type { Rollout } from './rollout';
@@ -126,7 +125,7 @@ export function findUnseenPages(requests: readonly TimedRequest[], period: Perio
   const seen = new Set(recent.filter(({ time }) => time >= rollout.from).map(nameOf));
   const used = recent.filter((request) => isSuccess(request) && !staticFile.test(maskPath(request.path)));
 
-  return [...groupBy(used, nameOf)]
+  return [...Map.groupBy(used, nameOf)]
     .filter(([name, { length }]) => length >= minUses && !seen.has(name))
     .map(([name, own]) => ({ name, gap: (rollout.from - (own[0]?.time ?? 0)) / own.length }))
     .sort((a, b) => a.gap - b.gap);
@@ -136,7 +135,7 @@ export function findUnseenPages(requests: readonly TimedRequest[], period: Perio
 export function findFailingPages(requests: readonly TimedRequest[], period: Period): FailingPage[] {
   const found: FailingPage[] = [];
 
-  for (const own of groupBy(listTelling(requests, period), methodOf).values()) {
+  for (const own of Map.groupBy(listTelling(requests, period), methodOf).values()) {
     const visits = own.map((request) => ({ request, page: maskPath(request.path) }));
     const opened = new Set(visits.flatMap(({ request, page }) => (isSuccess(request) ? page : [])));
     // A scanner asks for pages that never worked, and a login prompt shows nothing about the page behind it.
@@ -145,7 +144,7 @@ export function findFailingPages(requests: readonly TimedRequest[], period: Peri
     );
 
     const entries = telling.flatMap((visit) => listPlaces(visit.page).map((place) => ({ ...visit, place })));
-    const failing = [...groupBy(entries, ({ place }) => place)].flatMap(
+    const failing = [...Map.groupBy(entries, ({ place }) => place)].flatMap(
       ([place, same]) => judgePlace(place, same, period) ?? [],
     );
 

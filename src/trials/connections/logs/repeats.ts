@@ -1,7 +1,6 @@
 // Finds the errors that running tasks keep logging, whether or not a rule predicts them.
 
 import type { Service, Task } from '../../../api';
-import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
 import type { RepeatedError } from '../../../observation/logged-errors';
@@ -57,7 +56,7 @@ export function findRepeats(service: Service, logged: LoggedSwarm, firstSeen?: D
     // A line without a time can't show that an error goes on.
     const timed = all.filter(({ time, text }) => time !== undefined && !parseAccessLine(text));
 
-    return [...groupBy(timed, ({ text }) => patternOf(text))].flatMap(([pattern, lines]): Repeat[] => {
+    return [...Map.groupBy(timed, ({ text }) => patternOf(text))].flatMap(([pattern, lines]): Repeat[] => {
       const key = `${task.ID} ${pattern}`;
       const since = Math.min(lines[0]?.time ?? now, firstSeen?.get(key) ?? now);
       const last = lines.at(-1);
@@ -195,7 +194,7 @@ export async function judgeRepeats(
 
 /** Returns the clearest of each service's worst errors. One that names its host tells more than its companions. */
 function pickWorst(repeats: readonly Repeat[], weigh: (repeat: Repeat) => number, logged: LoggedSwarm): Repeat[] {
-  return [...groupBy(repeats, ({ service }) => service).values()].flatMap((all) => {
+  return [...Map.groupBy(repeats, ({ service }) => service).values()].flatMap((all) => {
     const worst = Math.max(...all.map(weigh));
     const candidates = all.filter((repeat) => weigh(repeat) === worst);
     const [outside] =

@@ -1,7 +1,6 @@
 // Says which route each request of a proxy's access log took.
 
 import type { Service, Task } from '../../../api';
-import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
 import type { LoggedLine } from '../../../observation/logs';
@@ -127,13 +126,13 @@ function matchesWildcard(tried: string, host: string): boolean {
 
 /** Returns a function that finds the connections of a request's route, or none if the log doesn't tell. */
 export function createRouteFinder(routes: readonly TriedConnection[], logged: LoggedSwarm) {
-  const byRouter = groupBy(routes, ({ router, routeID = '' }) => normalizeRouter(router ?? routeID));
-  const byID = groupBy(routes, ({ routeID }) => routeID);
+  const byRouter = Map.groupBy(routes, ({ router, routeID = '' }) => normalizeRouter(router ?? routeID));
+  const byID = Map.groupBy(routes, ({ routeID }) => routeID);
   const addressed = routes.flatMap((route) => {
     const url = route.url && URL.canParse(route.url) ? new URL(route.url) : undefined;
     return url ? (route.hosts ?? [url.hostname]).map((host) => ({ route, host, prefix: url.pathname })) : [];
   });
-  const byHost = groupBy(addressed, ({ host }) => host);
+  const byHost = Map.groupBy(addressed, ({ host }) => host);
 
   function findByRouter({ router, provider, server = '' }: NonNullable<LoggedRequest['traefik']>) {
     const isServed = ({ host, leadsTo = [] }: TriedConnection) =>
@@ -162,7 +161,7 @@ export function createRouteFinder(routes: readonly TriedConnection[], logged: Lo
 
     // nginx logs no host, so all of its sites have to send the path to the same servers.
     const found = [...new Set(candidates.flat())];
-    const sites = groupBy(found, ({ routeID, router }) => routeID ?? router);
+    const sites = Map.groupBy(found, ({ routeID, router }) => routeID ?? router);
     const servers = new Set([...sites.values()].map((own) => own.map(({ host, port }) => `${host}:${port}`).join()));
     return servers.size === 1 ? found : [];
   }

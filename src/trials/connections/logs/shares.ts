@@ -1,6 +1,5 @@
 // Finds the requests with which a route fails, wholly or in part, and the tasks or nodes that they have in common.
 import type { Task } from '../../../api';
-import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
 import { minute } from '../../../observation/ends';
@@ -55,7 +54,7 @@ export function findFailingShare(
   const goesOn = (failures: readonly TimedRequest[]) =>
     areEnough(failures) && (failures.at(-1)?.time ?? 0) > now - times.over;
 
-  for (const [backend, own] of groupBy(recent, (request) => findBackend(request, servers, logged))) {
+  for (const [backend, own] of Map.groupBy(recent, (request) => findBackend(request, servers, logged))) {
     const failures = listLastFailures(own);
     if (backend && goesOn(failures)) return { requests: failures, failures, backend };
   }
@@ -129,7 +128,7 @@ export function markLockout(requests: readonly TimedRequest[]): readonly TimedRe
   const refusals = new Set(listLastRefusals(requests));
   if (refusals.size === 0) return requests;
 
-  const before = groupBy(
+  const before = Map.groupBy(
     requests.filter((request) => !refusals.has(request)),
     ({ path }) => path,
   );

@@ -1,6 +1,5 @@
 // Says what the visitors of a route or of an asked address get.
 import type { Service } from '../../../api';
-import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
 import type { TriedConnection } from '../connection';
@@ -18,7 +17,7 @@ export interface Visit {
 
 /** Counts the answers of each kind: "7 × 500, 1 × 502". */
 export const countAnswers = (visits: readonly Pick<Visit, 'status'>[]): string =>
-  [...groupBy(visits, ({ status }) => status)]
+  [...Map.groupBy(visits, ({ status }) => status)]
     .map(([status, same]) => `${same.length} × ${status}${status === abandoned ? ' (no answer)' : ''}`)
     .join(', ');
 

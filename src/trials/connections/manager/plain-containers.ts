@@ -1,7 +1,7 @@
 // Reads the manager's containers that belong to no service.
 import type { ContainerInspect, ContainerSummary, Mount, NetworkResource, PortConfig } from '../../../api';
 import type { EngineClient } from '../../../client/engine-client';
-import { groupBy, isRecord } from '../../../formats/collections';
+import { isRecord } from '../../../formats/collections';
 import { say } from '../../../formats/message';
 import { forEachConcurrently } from '../../../observation/requests';
 import { shortList } from '../../../observation/swarm-problem';
@@ -55,7 +55,7 @@ export async function readPlainContainers(
   });
 
   const endpointsOf = (container: ContainerSummary) => networksOf(inspected.get(container.Id) ?? container);
-  const localNames = groupBy(
+  const localNames = Map.groupBy(
     plain.flatMap((container) =>
       endpointsOf(container).map(([network, endpoint]) => ({
         network,

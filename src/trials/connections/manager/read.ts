@@ -3,7 +3,6 @@
 import { uniqBy } from 'es-toolkit/array';
 import type { Config, Service, Task } from '../../../api';
 import type { EngineClient } from '../../../client/engine-client';
-import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
 import { decodeUtf8File } from '../../../formats/text';
@@ -137,7 +136,7 @@ function proxyInContainer({ id, name, isRunning, settings }: PlainContainer): Ru
 }
 
 function proxiesInServices({ services = [], tasks = [], configs = [] }: ClusterView, nodeID: string): RunningProxy[] {
-  const running = groupBy(tasks.filter(isRunning), ({ ServiceID }) => ServiceID);
+  const running = Map.groupBy(tasks.filter(isRunning), ({ ServiceID }) => ServiceID);
   const byName = new Map(configs.map((config) => [config.Spec.Name, config]));
 
   return services.flatMap((service) => {

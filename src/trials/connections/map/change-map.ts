@@ -1,5 +1,4 @@
 // Cuts out the part of the map that a change touches.
-import { groupBy } from '../../../formats/collections';
 import type { ComparedConnections, ConnectionChange } from '../compare';
 import type { TriedConnection } from '../connection';
 import { connectionKey } from '../connection';
@@ -56,7 +55,7 @@ export function changeMap<C extends MapConnection>(
   const endsOf = (some: typeof arrows) => some.flatMap(({ from, to }) => [from, to]);
 
   const changed = new Set(arrows.filter(({ connections }) => connections.some(({ change }) => change)));
-  const others = groupBy(endsOf(arrows.filter((arrow) => !changed.has(arrow))), (id) => id);
+  const others = Map.groupBy(endsOf(arrows.filter((arrow) => !changed.has(arrow))), (id) => id);
   const touched = new Set(endsOf([...changed]).filter((id) => (others.get(id)?.length ?? 0) <= maxNeighbours));
 
   const shown = arrows.filter((arrow) => changed.has(arrow) || touched.has(arrow.from) || touched.has(arrow.to));

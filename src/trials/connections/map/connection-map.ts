@@ -1,5 +1,4 @@
 // Turns tried connections into boxes and arrows. It shows their results, and judges nothing itself.
-import { groupBy } from '../../../formats/collections';
 import type { TriedConnection } from '../connection';
 
 /** The results that an arrow can show, from the best to the worst. */
@@ -93,7 +92,7 @@ export function connectionMap<C extends MapConnection>(
   const named = [...services.map(({ name }) => ways.serviceBox(name)), ...steps.flatMap(({ from, to }) => [from, to])];
   const boxes = [...new Map(named.map((box) => [box.id, box])).values()];
 
-  const byArrow = groupBy(steps, ({ from, to, key }) => `${from.id} > ${to.id} > ${key}`);
+  const byArrow = Map.groupBy(steps, ({ from, to, key }) => `${from.id} > ${to.id} > ${key}`);
   const arrows = [...byArrow].flatMap(([id, same]) => arrowOf(id, same) ?? []);
 
   return { boxes: boxes.sort(byID), arrows: arrows.sort(byID) };

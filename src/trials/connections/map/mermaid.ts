@@ -1,5 +1,4 @@
 // Writes a map of connections as a Mermaid flowchart.
-import { groupBy } from '../../../formats/collections';
 import { oneLine } from '../../../formats/one-line';
 import type { Arrow, ArrowStatus, Box, ConnectionMap } from './connection-map';
 import { arrowStatuses } from './connection-map';
@@ -63,14 +62,14 @@ function chartOf({ boxes, arrows }: ConnectionMap): string {
   const ids = new Map(boxes.map(({ id }, index) => [id, `n${index}`]));
   const boxLine = ({ id, kind, label }: Box) => `${ids.get(id)}${brackets[kind].join(`"${escaped(label)}"`)}`;
 
-  const groups = [...groupBy(boxes, ({ stack }) => stack)].flatMap(([stack, members], index) => {
+  const groups = [...Map.groupBy(boxes, ({ stack }) => stack)].flatMap(([stack, members], index) => {
     const lines = members.map(boxLine);
     return stack ? [`subgraph s${index}["${escaped(stack)}"]`, ...lines.map(indented), 'end'] : lines;
   });
   const links = arrows.map(
     (arrow) => `${ids.get(arrow.from)} ${styleOf(arrow).link}|"${arrowText(arrow)}"| ${ids.get(arrow.to)}`,
   );
-  const colours = [...groupBy([...arrows.entries()], ([, arrow]) => styleOf(arrow).colour)].map(
+  const colours = [...Map.groupBy([...arrows.entries()], ([, arrow]) => styleOf(arrow).colour)].map(
     ([colour, same]) => `linkStyle ${same.map(([index]) => index).join(',')} stroke:${colour}`,
   );
 

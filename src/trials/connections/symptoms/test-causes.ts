@@ -1,7 +1,6 @@
 // Lets each cause of a symptom test it against the swarm. Every surface that names a cause for an error asks here.
 
 import type { Service } from '../../../api';
-import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
 import { english, say } from '../../../formats/message';
 import { shortList } from '../../../observation/swarm-problem';
@@ -94,7 +93,7 @@ export const isSuspectLine = ({ text }: Message): boolean => text === describeSu
 
 /** The causes that one step decides share a line. */
 export const describeSuspects = (suspects: readonly Suspect[]): Message[] =>
-  [...groupBy(suspects, ({ step }) => english(step)).values()].flatMap((same) =>
+  [...Map.groupBy(suspects, ({ step }) => english(step)).values()].flatMap((same) =>
     same[0] ? describeSuspect(same.map(({ code }) => code).join(', '), same[0].step) : [],
   );
 

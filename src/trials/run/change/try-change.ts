@@ -1,7 +1,6 @@
 // The one trial behind a plan, a forecast and a power loss: it makes a change in a copy, and reports what happened.
 
 import type { Service } from '../../../api';
-import { groupBy } from '../../../formats/collections';
 import { isRunning } from '../../../observation/observation';
 import { provenSettings } from '../../../stack/change/changed-service';
 import { shortName } from '../../../stack/convert/namespace';
@@ -115,7 +114,7 @@ export async function tryChange(
     nodes: isDeployment ? undefined : await nodesAfterChange(trial, cluster?.nodes ?? []),
     outside: cluster && !trial.isExact ? servicesOutsideCopy(old, cluster) : [],
     lostNames: await findLostNames(),
-    runningTasks: groupBy(cluster?.tasks?.filter(isRunning) ?? [], ({ ServiceID }) => ServiceID),
+    runningTasks: Map.groupBy(cluster?.tasks?.filter(isRunning) ?? [], ({ ServiceID }) => ServiceID),
     evidence: provenSettings(cluster),
   };
   const objects = await objectsAfter.changes();
@@ -157,7 +156,7 @@ async function watchObjects(trial: TrialCluster, parts: readonly ChangePart[]) {
     },
     async changes(): Promise<ReadonlyMap<ChangePart | undefined, ObjectChange[]>> {
       const changes = changesBetween(old, await objectsOf(trial.client));
-      return groupBy(changes, ({ kind, name }) => writers.get(`${kind} ${name}`));
+      return Map.groupBy(changes, ({ kind, name }) => writers.get(`${kind} ${name}`));
     },
   };
 }

@@ -1,5 +1,4 @@
 import type { NetworkResource, Service } from '../../../api';
-import { groupBy } from '../../../formats/collections';
 import { closestSpelling } from '../../../formats/spelling';
 import { splitWords } from '../../../formats/words';
 import { knownImageNames } from '../../../simulation/daemon/images/facts';
@@ -60,7 +59,7 @@ export function newServices(text: string, services: readonly Service[]): NewServ
 
   const used = running.map((image) => ({ image, purpose: () => t('already used in this swarm') }));
   const all = [...(first === undefined ? [] : similarImages(first)), ...wellKnown, ...used];
-  const offers = [...groupBy(all, ({ image }) => image.split(' ')[0])].flatMap(([, same]) => same.slice(0, 1));
+  const offers = [...Map.groupBy(all, ({ image }) => image.split(' ')[0])].flatMap(([, same]) => same.slice(0, 1));
   const choices = offers.map(({ image: command, purpose }) => {
     const [image = '', ...rest] = command.split(' ');
     return { name: first ?? nameFor(image, taken), image, args: rest, purpose: purpose() };

@@ -1,5 +1,4 @@
 // Folds the sound parts of a large map into single boxes. A broken arrow, its ends and a sick service never fold.
-import { groupBy } from '../../../formats/collections';
 import type {
   Arrow,
   Box,
@@ -32,7 +31,7 @@ const brokenEnds = ({ arrows }: ConnectionMap) => endsOf(arrows.filter(({ status
 /** Returns the stacks that have several services, no sick one, and no end of a broken arrow. */
 export function foldableStacks(map: FoldedMap): Set<string> {
   const broken = brokenEnds(map);
-  const stacks = [...groupBy(map.boxes, ({ stack }) => stack)];
+  const stacks = [...Map.groupBy(map.boxes, ({ stack }) => stack)];
   const sound = stacks.filter(
     ([, boxes]) => boxes.length > 1 && !boxes.some(({ id, state }) => broken.has(id) || state?.sickness),
   );
@@ -51,7 +50,7 @@ export function foldMap<C extends MapConnection>(
     for (const { id } of (isFolded(fold.id) && fold.members) || []) folds.set(id, fold);
   };
 
-  for (const [stack = '', members] of groupBy(map.boxes, (box) => box.stack)) {
+  for (const [stack = '', members] of Map.groupBy(map.boxes, (box) => box.stack)) {
     if (foldable.has(stack)) add({ id: stackID(stack), kind: 'service', name: stack, label: stack, members });
   }
   for (const fold of hostFolds(map, folds, say)) add(fold);
@@ -64,7 +63,7 @@ export function foldMap<C extends MapConnection>(
 
 /** Takes the frame from each stack that shows only one service. The box then names the stack too. */
 export function withoutSoleFrames<C>({ boxes, arrows }: FoldedMap<C>): FoldedMap<C> {
-  const stacks = groupBy(boxes, ({ stack }) => stack);
+  const stacks = Map.groupBy(boxes, ({ stack }) => stack);
   const unframed = (box: FoldedBox): FoldedBox => {
     const { stack, label, name } = box;
     if (stack === undefined || stacks.get(stack)?.length !== 1) return box;
@@ -86,8 +85,8 @@ export const isEntranceFold = (id: string): boolean => id.startsWith('entrances 
 
 /** Groups the hosts and ports that have the same neighbours, if their stacks are folded or a proxy has many. */
 function hostFolds(map: ConnectionMap, folds: Folds, say: Say): FoldedBox[] {
-  const outgoing = groupBy(map.arrows, ({ from }) => from);
-  const incoming = groupBy(map.arrows, ({ to }) => to);
+  const outgoing = Map.groupBy(map.arrows, ({ from }) => from);
+  const incoming = Map.groupBy(map.arrows, ({ to }) => to);
   const isOfFolded = ({ service, leadsTo = [], result }: MapConnection) =>
     result !== 'fails' && [service, ...leadsTo].some((name) => folds.has(serviceBoxID(name)));
 
@@ -108,7 +107,7 @@ function hostFolds(map: ConnectionMap, folds: Folds, say: Say): FoldedBox[] {
       (box) =>
         (isCrowded && leadsToProxy(box)) || arrowsOf(box).every(({ connections }) => connections.every(isOfFolded)),
     );
-    return [...groupBy(sound, neighboursOf)].flatMap(([neighbours, members]) => {
+    return [...Map.groupBy(sound, neighboursOf)].flatMap(([neighbours, members]) => {
       const name = say('addresses');
       return members.length > 2 ? { id: `${kind}s ${neighbours}`, kind, name, label: name, members } : [];
     });
@@ -124,7 +123,7 @@ function mergedArrows<C>(arrows: readonly Arrow<C>[], folds: Folds, say: Say): A
     return from === to ? [] : { ...arrow, id: `${from} > ${to}`, from, to };
   });
 
-  return [...groupBy(moved, ({ id }) => id).values()].flatMap((same) => {
+  return [...Map.groupBy(moved, ({ id }) => id).values()].flatMap((same) => {
     same.sort((a, b) => arrowStatuses.indexOf(b.status) - arrowStatuses.indexOf(a.status));
     const [worst] = same;
     if (!worst || same.length === 1) return same;

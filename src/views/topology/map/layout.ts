@@ -1,6 +1,5 @@
 // Lays out a map for the room that it has. It can take long, so it runs in a webview or a worker.
 import { graphlib } from '@dagrejs/dagre';
-import { groupBy } from '../../../formats/collections';
 import type { FoldedMap } from './fold';
 import { sortNameOf } from './fold';
 import type { Direction, PlacedBox, Placement, Point } from './place';
@@ -46,11 +45,11 @@ function connectedParts({ boxes, arrows }: FoldedMap, joinsEntrances: boolean): 
   for (const { id, kind } of boxes) if (joinsEntrances && kind === 'entrance') graph.setEdge('outside', id);
 
   const partOf = new Map(graphlib.alg.components(graph).flatMap((ids, part) => ids.map((id) => [id, part])));
-  const arrowsOf = groupBy(arrows, ({ from }) => partOf.get(from));
+  const arrowsOf = Map.groupBy(arrows, ({ from }) => partOf.get(from));
 
   const sorted = boxes.toSorted((a, b) => sortNameOf(a).localeCompare(sortNameOf(b), 'en'));
   const isEntered = (part: FoldedMap) => Number(part.boxes.some(({ kind }) => kind === 'entrance'));
-  return [...groupBy(sorted, ({ id }) => partOf.get(id))]
+  return [...Map.groupBy(sorted, ({ id }) => partOf.get(id))]
     .map(([part, own]) => ({ boxes: own, arrows: arrowsOf.get(part) ?? [] }))
     .sort((a, b) => isEntered(b) - isEntered(a));
 }

@@ -1,5 +1,4 @@
 // The networks on a map: the tags in the services' boxes, and the members of a selected network.
-import { groupBy } from '../../../formats/collections';
 import type { MapService } from '../../../trials/connections/map/connection-map';
 import type { FoldedBox, FoldedMap } from './fold';
 
@@ -23,7 +22,7 @@ export function listNetworkTags(services: readonly MapService[]): Map<string, Ne
       label: stack && name.startsWith(`${stack}_`) ? name.slice(stack.length + 1) : name,
     }));
 
-  const alike = [...groupBy(services.flatMap(shortTags), ({ label }) => label)];
+  const alike = [...Map.groupBy(services.flatMap(shortTags), ({ label }) => label)];
   const ambiguous = new Set(alike.flatMap(([label, tags]) => (new Set(tags.map(nameOf)).size > 1 ? label : [])));
   const distinct = (tag: NetworkTag) => (ambiguous.has(tag.label) ? { ...tag, label: tag.name } : tag);
 

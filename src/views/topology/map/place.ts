@@ -1,5 +1,4 @@
 // Turns ranks into pixels. An arrow runs straight through each rank and bends only between ranks, so it hits no box.
-import { groupBy } from '../../../formats/collections';
 import type { Arrow } from '../../../trials/connections/map/connection-map';
 import type { Rect } from '../picture/arrangement';
 import type { FoldedBox, FoldedMap } from './fold';
@@ -67,7 +66,7 @@ class Placer {
     this.#spaceRanks();
 
     const { boxes, arrows } = this.#ranked;
-    const frames = [...groupBy(boxes, ({ box }) => box.stack)].flatMap(([stack, members]) => {
+    const frames = [...Map.groupBy(boxes, ({ box }) => box.stack)].flatMap(([stack, members]) => {
       if (stack === undefined) return [];
 
       const own = arrows.filter(({ arrow }) => this.#stacksOf(arrow).includes(stack));
@@ -128,7 +127,7 @@ class Placer {
       }
     }
 
-    for (const [stack, members] of groupBy(this.#ranked.boxes, ({ box }) => box.stack)) {
+    for (const [stack, members] of Map.groupBy(this.#ranked.boxes, ({ box }) => box.stack)) {
       if (stack === undefined) continue;
 
       const own = members.map(({ rank }) => rank);

@@ -1,5 +1,4 @@
 // Ranks a map that is too tangled for dagre. Each stack gets its own rows, and arrows may pass behind boxes.
-import { groupBy } from '../../../formats/collections';
 import type { FoldedMap } from './fold';
 import type { Breadths, RankedMap } from './ranks';
 
@@ -10,13 +9,13 @@ const ranksPerColumn = 3;
 const gap = 8;
 
 export function rankPlainly(map: FoldedMap, breadths: Breadths): RankedMap {
-  const outgoing = groupBy(map.arrows, ({ from }) => from);
+  const outgoing = Map.groupBy(map.arrows, ({ from }) => from);
   const ranks = ranksOf(map);
   const boxes: RankedMap['boxes'][number][] = [];
   const arrows: RankedMap['arrows'][number][] = [];
   let bottom = 0;
 
-  for (const members of groupBy(map.boxes, ({ stack }) => stack).values()) {
+  for (const members of Map.groupBy(map.boxes, ({ stack }) => stack).values()) {
     const start = bottom + breadths.frame[0] + breadths.frame[1];
     /** The first free place in each rank. */
     const ends = new Map<number, number>();
@@ -63,7 +62,7 @@ function ranksOf({ boxes, arrows }: FoldedMap): Map<string, number> {
 
 /** Returns the length of the longest way to each box. An entrance has 0, and any other box at least 1. */
 export function depthsOf({ boxes, arrows }: FoldedMap): Map<string, number> {
-  const incoming = groupBy(arrows, ({ to }) => to);
+  const incoming = Map.groupBy(arrows, ({ to }) => to);
   const depths = new Map(boxes.filter(({ kind }) => kind === 'entrance').map(({ id }) => [id, 0]));
 
   const depthOf = (id: string): number => {

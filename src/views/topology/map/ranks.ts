@@ -1,7 +1,6 @@
 // Puts the boxes of a map into ranks. dagre orders and spaces each rank, so that few arrows cross.
 import type { Edge, EdgeLabel, GraphLabel, NodeLabel } from '@dagrejs/dagre';
 import { Graph, graphlib, layout } from '@dagrejs/dagre';
-import { groupBy } from '../../../formats/collections';
 import type { Arrow } from '../../../trials/connections/map/connection-map';
 import type { FoldedBox, FoldedMap } from './fold';
 import { endsOf } from './fold';
@@ -74,7 +73,7 @@ function outwardArrows({ boxes, arrows }: FoldedMap): Set<string> {
   );
   const outward = new Set(toProxy.map(({ id }) => id));
 
-  const outgoing = groupBy(
+  const outgoing = Map.groupBy(
     arrows.filter(({ id }) => !outward.has(id)),
     ({ from }) => from,
   );
@@ -138,13 +137,13 @@ interface Entrance {
 
 /** Groups the entrances whose only arrow leads to the same box. The key is the first one's ID. */
 function entranceRows(map: FoldedMap): Map<string | undefined, Entrance[]> {
-  const outgoing = groupBy(map.arrows, ({ from }) => from);
+  const outgoing = Map.groupBy(map.arrows, ({ from }) => from);
   const entrances = map.boxes.flatMap((box) => {
     const [arrow, other] = outgoing.get(box.id) ?? [];
     return box.kind === 'entrance' && arrow && !other ? { box, arrow } : [];
   });
 
-  const rows = [...groupBy(entrances, ({ arrow }) => arrow.to).values()].filter(({ length }) => length > 1);
+  const rows = [...Map.groupBy(entrances, ({ arrow }) => arrow.to).values()].filter(({ length }) => length > 1);
   return new Map(rows.map((row) => [row[0]?.box.id, row]));
 }
 
@@ -195,7 +194,7 @@ function crossedRanks(map: FoldedMap): number {
     return Math.max(...own) - Math.min(...own);
   };
 
-  const stacks = [...groupBy(map.boxes, ({ stack }) => stack).values()];
+  const stacks = [...Map.groupBy(map.boxes, ({ stack }) => stack).values()];
   const spans = [
     ...map.arrows.map(({ from, to }) => spanOf([from, to])),
     ...stacks.map((boxes) => 2 * spanOf(boxes.map(({ id }) => id))),
@@ -209,9 +208,9 @@ const idlePerRow = 3;
 function columnsOf(map: FoldedMap): Map<string, number> {
   const columns = depthsOf(map);
   const columnOf = (id: string) => columns.get(id) ?? 1;
-  const incoming = groupBy(map.arrows, ({ to }) => to);
+  const incoming = Map.groupBy(map.arrows, ({ to }) => to);
 
-  for (const [id, arrows] of groupBy(map.arrows, ({ from }) => from)) {
+  for (const [id, arrows] of Map.groupBy(map.arrows, ({ from }) => from)) {
     // The client's own servers follow it, so only shared servers count.
     const servers = arrows.filter(({ to }) => incoming.get(to)?.some(({ from }) => from !== id));
     const isFree = columnOf(id) > 0 && !incoming.has(id) && servers.length > 0;
@@ -220,7 +219,7 @@ function columnsOf(map: FoldedMap): Map<string, number> {
 
   // Services without arrows fill rows in their stack's frame.
   const ends = endsOf(map.arrows);
-  for (const members of groupBy(map.boxes, ({ stack }) => stack).values()) {
+  for (const members of Map.groupBy(map.boxes, ({ stack }) => stack).values()) {
     const used = members.filter(({ id }) => ends.has(id)).map(({ id }) => columnOf(id));
     const first = used.length > 0 ? Math.min(...used) : 1;
     const idle = members.filter(({ id }) => !ends.has(id));

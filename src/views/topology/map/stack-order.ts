@@ -1,6 +1,5 @@
 // Sorts the stacks of dagre's inner graph from A to Z, after the outer proxies. Within a stack, dagre's order stays.
 import type { EdgeLabel, Graph, GraphLabel, NodeLabel } from '@dagrejs/dagre';
-import { groupBy } from '../../../formats/collections';
 import type { FoldedMap } from './fold';
 import { sortNameOf } from './fold';
 import { isOutside } from './sizes';
@@ -31,7 +30,7 @@ export function orderStacks(graph: Graph<GraphLabel, NodeLabel, EdgeLabel>, map:
   const nodes = graph.nodes().map((id) => ({ node: graph.node(id), name: nameOf(id) }));
   const ordered = nodes.filter(({ node }) => node.order !== undefined);
 
-  for (const rank of groupBy(ordered, ({ node }) => node.rank).values()) {
+  for (const rank of Map.groupBy(ordered, ({ node }) => node.rank).values()) {
     rank.sort((a, b) => a.name.localeCompare(b.name, 'en') || Number(a.node.order) - Number(b.node.order));
     for (const [order, { node }] of rank.entries()) node.order = order;
   }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../formats/collections';
 import type { Constraint } from '../../constraint';
 import { nodeMatches } from '../../constraint';
 import type { ControlContext } from '../../control-loop';
@@ -35,7 +34,7 @@ export function reconcileGlobal(
 ): GlobalPlan {
   const { store } = context;
   const byNode = new Map<string, Slot>();
-  for (const [nodeID, tasks] of groupBy(store.tasksOfService(service.ID).values(), (task) => task.NodeID ?? '')) {
+  for (const [nodeID, tasks] of Map.groupBy(store.tasksOfService(service.ID).values(), (task) => task.NodeID ?? '')) {
     const updatable = restarts.updatableTasks(tasks, service);
     if (updatable.length > 0) byNode.set(nodeID, updatable);
   }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../formats/collections';
 import { nodeMatches } from '../../constraint';
 import type { ControlContext } from '../../control-loop';
 import type { StoredNode, StoredService, StoredTask } from '../../objects';
@@ -21,7 +20,7 @@ function takesJobs(node: StoredNode): boolean {
 export function reconcileGlobalJob(context: ControlContext, restarts: RestartSupervisor, service: StoredService): void {
   const { store } = context;
   store.update((tx) => {
-    const byNode = groupBy(store.tasksOfService(service.ID).values(), (task) => task.NodeID ?? '');
+    const byNode = Map.groupBy(store.tasksOfService(service.ID).values(), (task) => task.NodeID ?? '');
     for (const node of store.all('node')) {
       reconcileOnNode(context, restarts, tx, service, node, byNode.get(node.ID) ?? []);
       byNode.delete(node.ID);

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../formats/collections';
 import type { ControlContext } from '../../control-loop';
 import type { StoredService, StoredTask } from '../../objects';
 import type { Transaction } from '../../store';
@@ -27,7 +26,7 @@ export function reconcileReplicated(
   const { store } = context;
   const live = new Map<number, Slot>();
   const dead = new Map<number, Slot>();
-  for (const [number, slot] of groupBy(store.tasksOfService(service.ID).values(), (task) => task.Slot ?? 0)) {
+  for (const [number, slot] of Map.groupBy(store.tasksOfService(service.ID).values(), (task) => task.Slot ?? 0)) {
     const updatable = restarts.updatableTasks(slot, service);
     if (updatable.length > 0) live.set(number, updatable);
     else dead.set(number, slot);

@@ -1,5 +1,4 @@
 import { compareTaskStates } from '../../../../api';
-import { groupBy } from '../../../../formats/collections';
 import { parseTimestamp } from '../../../runtime';
 import type { ControlContext } from '../../control-loop';
 import type { StoredService, StoredTask } from '../../objects';
@@ -50,7 +49,7 @@ export function checkTasks(
  */
 function rebuildHistory(restarts: RestartSupervisor, tasks: readonly StoredTask[], byNode: boolean): void {
   const limited = tasks.filter((task) => restartPolicyOf(task.Spec).maxAttempts > 0);
-  const instances = groupBy(limited, (task) =>
+  const instances = Map.groupBy(limited, (task) =>
     slotKey(task.ServiceID as string, task.Slot, byNode ? task.NodeID : undefined),
   );
   for (const instance of instances.values()) {
