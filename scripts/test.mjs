@@ -1,8 +1,8 @@
 // Runs the tests, part after part, and ends in one line `N passed, N failed, N skipped`.
 //   node scripts/test.mjs                      the quick suite, for each commit; a file's path says its suite
-//   node scripts/test.mjs long                 the long suite, which has the rest
-//   node scripts/test.mjs all                  both
-//   node scripts/test.mjs PART [FILTER...]     one part of both suites, with what it needs; the filter goes to its runner
+//   node scripts/test.mjs long                 the long suite
+//   node scripts/test.mjs all                  both, and the walks that only a release needs
+//   node scripts/test.mjs PART [FILTER...]     one part of all suites, with what it needs; the filter goes to its runner
 // A part that fails does not keep the next ones from running. A part that runs no test has failed. A part that this machine
 // cannot run is skipped; in CI it has failed.
 import { spawnSync } from 'node:child_process';

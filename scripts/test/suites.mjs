@@ -1,4 +1,5 @@
-// Says which tests belong to `npm test` (the suite "quick") and which to `npm run test:long`. A file's path decides.
+// Says which tests belong to `npm test` (the suite "quick"), which to `npm run test:long`, and which only to
+// `npm run test:all` (the suite "release"). A file's path decides.
 import { files } from '../lib.mjs';
 
 /** These folders hold the frozen imitations, the shell with its tools, and the comparisons with real programs. */
@@ -9,9 +10,10 @@ export function suiteOfUnitFile(file) {
   return isLong ? 'long' : 'quick';
 }
 
-export const suiteOfWalk = (file) => (file.startsWith('test/ui/quick/') ? 'quick' : 'long');
+export const suiteOfWalk = (file) =>
+  ['quick', 'release'].find((suite) => file.startsWith(`test/ui/${suite}/`)) ?? 'long';
 
-/** Without `TEST_SUITE` both suites run, as for a single part or a chosen file. */
+/** Without `TEST_SUITE` all suites run, as for a single part or a chosen file. */
 export const runsInSuite = (suite) => (process.env.TEST_SUITE || suite) === suite;
 
 /** Lists the files that Vitest runs. The host tests have a runner of their own. */
