@@ -117,7 +117,8 @@ interface Run extends Session {
 /** A wait that breaks off has seen no result. */
 function wait({ dialogs, release, before, expected }: Run, only?: readonly string[]): Promise<WaitOutcome> {
   const isOverwritten = (services: readonly Service[]) => expected.listOverwritten(services).length > 0;
-  const earlierJobs = release.details.restores === undefined ? [] : release.state.filter(runsOnce).map(({ Name }) => Name);
+  const earlierJobs =
+    release.details.restores === undefined ? [] : release.state.filter(runsOnce).map(({ Name }) => Name);
   return dialogs.wait({ before, only, earlierJobs, isOverwritten }).catch(() => 'unchecked');
 }
 
