@@ -66,10 +66,7 @@ export function requestsProposal<T>(change: PreparedChange<T>, registry?: Regist
 
 /** If the trial fails or the user doesn't wait for it, the result has the reason in place of a forecast. */
 export function forecastChange<T>(app: App, client: EngineClient, prepare: Prepare<T>) {
-  const title = t(
-    'Testing the change on a copy of {0}. Press Cancel to continue without this forecast.',
-    app.real ?? '',
-  );
+  const title = t('Testing the change on a copy of {0} (Cancel continues without this forecast)', app.real ?? '');
   // The editor keeps a notification for a moment, so that of a quick forecast would stand beside its dialog.
   const options = { title, cancellable: true, delay: 500 };
   return notifyProgress(options, async (progress, signal): Promise<Forecasted<T> | undefined> => {
