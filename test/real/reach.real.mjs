@@ -163,7 +163,8 @@ export default async function test(swarm, step, workbench) {
     await usageShows(/swarm-20\.[123]\d \(limit 0\.25\)/);
     for (const theme of ['light', 'dark']) {
       await workbench.theme(theme);
-      await (await workbench.webview('#usage')).locator('#usage').scrollIntoViewIfNeeded();
+      // Each measurement replaces the section, so the test can't wait for it to be stable.
+      await (await workbench.webview('#usage')).locator('#usage').evaluate((section) => section.scrollIntoView());
       await workbench.until(async () =>
         /In use.*limit 128MiB/s.test((await workbench.tooltip('Services', /swarm-2/)).text),
       );
