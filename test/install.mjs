@@ -88,7 +88,7 @@ const tests = {
 
   'npm installs the program from a git address': () => {
     const home = emptyHome('git');
-    shell(`npm install --global "git+file://${encodeURI(checkout)}"`, home);
+    shell(`npm install --global --allow-git=root --allow-remote=root "git+file://${encodeURI(checkout)}"`, home);
     assert.match(shell("swarmscope sh -c 'docker node ls | grep -c swarm-'", home), /^3$/m);
   },
 

@@ -133,10 +133,16 @@ export default async function test(swarm, step) {
     assert.deepEqual([found['swarm-1'].hasNoPeers, found['swarm-3'].hasNoPeers], [false, true]);
   });
 
-  await step('doctor ends while a node hangs', async () => {
+  await step('doctor, plan and deploy end while a node hangs', async () => {
+    const file = swarm.write('next.yml', store(on('swarm-1')));
     await second.freeze();
-    const { out } = await swarm.swarmscope('doctor', 'shop');
+    const results = await Promise.all([
+      swarm.swarmscope('doctor', 'shop'),
+      swarm.swarmscope('plan', '-c', file, 'store'),
+      swarm.swarmscope('deploy', '--verbose', '-c', file, 'store'),
+    ]);
     await second.thaw();
-    assert.match(out, /didn't see swarm-2.*(?:gave no answer|is down)|swarm-2 is down/);
+    for (const { out, err } of results)
+      assert.match(out + err, /didn't see swarm-2.*(?:gave no answer|is down)|swarm-2 is down/);
   });
 }
