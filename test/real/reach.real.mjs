@@ -70,11 +70,11 @@ export default async function test(swarm, step, workbench) {
     await addNodeContexts(swarm);
     const bytes = randomBytes(5_000_000);
     swarm.write('in.bin', bytes);
-    const sent = await exec(`shop_db.swarm-2 -- sh -c 'cat > /tmp/dump' < in.bin`);
+    const sent = await exec(`shop_db.swarm-2 -- sh -c 'cat > /dump' < in.bin`);
     assert.deepEqual(sent, { status: 0, out: '', err: '' });
     assert.equal(readLogins(worker).at(-1), '192.168.99.1');
 
-    await exec('shop_db.swarm-2 -- cat /tmp/dump > out.bin');
+    await exec('shop_db.swarm-2 -- cat /dump > out.bin');
     await shell(`cat in.bin | ${program} shop_db.swarm-3 -- cat | cat > piped.bin`);
     for (const name of ['out.bin', 'piped.bin'])
       assert.ok(bytes.equals(fs.readFileSync(path.join(swarm.folder, name))));
