@@ -1,4 +1,5 @@
 import type { Service } from '../api';
+import type { Message } from '../formats/message';
 import { say } from '../formats/message';
 import { compareNatural } from '../formats/natural';
 import type { Observation } from '../observation/observation';
@@ -42,23 +43,20 @@ export function mergeByCause(problems: readonly SwarmProblem[]): SwarmProblem[] 
     .map((group): SwarmProblem => {
       const [first, ...effects] = group as [SwarmProblem, ...SwarmProblem[]];
       if (effects.length === 0) return first;
-      const more = effects.slice(3).map(({ subject }) => subject.name);
-      const shown = effects
-        .slice(0, 3)
-        .flatMap((effect) =>
-          effect.code === first.code && effect.subject.id === first.subject.id ? effect.evidence : [effect.message],
-        );
       return {
         ...first,
         level: group.toSorted(byLevel)[0]!.level,
-        endsWait: group.some(({ endsWait }) => endsWait) || undefined,
-        evidence: [
-          ...first.evidence,
-          ...shown,
-          ...(more.length > 0 ? [say('Also affected: {0}', shortList(more, 20))] : []),
-        ],
+        evidence: [...first.evidence, ...describeEffects(first, effects)],
         serviceIDs: first.serviceIDs && [...new Set(group.flatMap(({ serviceIDs = [] }) => serviceIDs))],
       };
     })
     .sort(byLevel);
+}
+
+/** Returns the evidence that stands for the other problems with the cause of `first`. */
+export function describeEffects(first: SwarmProblem, effects: readonly SwarmProblem[]): Message[] {
+  const isRepeat = ({ code, subject }: SwarmProblem) => code === first.code && subject.id === first.subject.id;
+  const shown = effects.slice(0, 3).flatMap((effect) => (isRepeat(effect) ? effect.evidence : [effect.message]));
+  const more = effects.slice(3).map(({ subject }) => subject.name);
+  return more.length > 0 ? [...shown, say('Also affected: {0}', shortList(more, 20))] : shown;
 }

@@ -1,5 +1,7 @@
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import type { FailingSite } from '../../observation/swarm-problem';
+import type { Level } from '../../problems/level';
 import type { Cause, Description } from '../cause';
 
 export const brokenConnection: Cause = {
@@ -25,3 +27,7 @@ export function describeBrokenConnection(connection: Message, cause: Message): D
     fix: say('Correct the host name, the port or the networks.'),
   };
 }
+
+/** On a running swarm, it is a failure if the visitors of a site get no good answer because of it. */
+export const levelOfBrokenConnection = (sites: readonly FailingSite[]): Level =>
+  sites.some(({ isDown }) => isDown) ? 'failure' : 'harm';

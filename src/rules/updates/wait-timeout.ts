@@ -1,5 +1,6 @@
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import type { SwarmProblem } from '../../observation/swarm-problem';
 import type { Cause, Description } from '../cause';
 
 export const waitTimeout: Cause = {
@@ -23,3 +24,10 @@ export function describeWaitTimeout(service: string, progress: Message): Descrip
     fix: say("Look at the service's tasks. If the service only needs more time, raise --timeout."),
   };
 }
+
+/** Whatever its cause, a service that doesn't get well during a wait is a failure. One look can't show that. */
+export const toLasting = (problem: Omit<SwarmProblem, 'level'>): SwarmProblem => ({
+  ...problem,
+  level: 'failure',
+  endsWait: true,
+});

@@ -2,7 +2,6 @@
 
 import type { EngineClient } from '../../client/engine-client';
 import type { SwarmProblem } from '../../diagnosis';
-import { mergeByCause } from '../../diagnosis/diagnose';
 import { findRecentDeployment } from '../../diagnosis/wait-scope';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
@@ -122,12 +121,9 @@ export function completeWait(waited: Examination, sites: readonly Site[], look?:
   const { problems: seen = [], unchecked = [], lacksConnections = false } = look ?? {};
   const faults = seen.filter(({ code }) => code !== siteFailed.code);
   const failingSites = findFailingSites(sites).map((problem) => {
-    const { fix, command, repair } = seen.find(({ subject }) => subject.name === problem.subject.name) ?? problem;
-    // The headline names a host once.
-    const isNamed = faults.some((fault) =>
-      fault.sites?.some(({ name }) => name === new URL(problem.subject.name).hostname),
-    );
-    return { ...problem, fix, command, repair, sites: isNamed ? [] : problem.sites };
+    const explained = seen.find(({ subject }) => subject.name === problem.subject.name);
+    const { fix, command, repair } = explained ?? problem;
+    return { ...problem, fix, command, repair, connections: explained?.connections };
   });
 
   const isSteady = waited.wait?.outcome === 'steady';
@@ -139,7 +135,7 @@ export function completeWait(waited: Examination, sites: readonly Site[], look?:
   return {
     ...waited,
     lacksConnections: isSteady && lacksConnections,
-    problems: mergeByCause([...problems, ...failingSites]),
+    problems: [...problems, ...failingSites],
     requests: lacksRequests ? [describeNoRequest(look)] : requests,
     unchecked: [...sites.flatMap(describeProxyAnswers).map(markAsNews), ...unchecked, ...waited.unchecked],
   };

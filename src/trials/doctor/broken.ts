@@ -8,7 +8,7 @@ import { editFix, joinSentences } from '../../observation/fixes';
 import { stackOf } from '../../observation/observation';
 import { replicasOf } from '../../observation/slots';
 import { aboutService, theSwarm } from '../../observation/swarm-problem';
-import { describeBrokenConnection } from '../../rules/connections/broken-connection';
+import { describeBrokenConnection, levelOfBrokenConnection } from '../../rules/connections/broken-connection';
 import { noTask } from '../../rules/connections/no-task';
 import { gossipPortClosed } from '../../rules/networks/gossip-port-closed';
 import { mutualWait } from '../../rules/tasks/mutual-wait';
@@ -117,22 +117,23 @@ function problemOf(
     title: connectionTitle(connection),
     service: connection.service,
   }));
+  const sites = connections
+    .filter(isSite)
+    .map((route) => ({ name: nameSite(route, byName.get(route.service)), isDown: false }));
   const involved = connections.flatMap(({ service, leadsTo = [] }) => [service, ...leadsTo]);
   return {
     ...cause,
     ...(isShared && { message: say('{0} connections fail. {1}', connections.length, [group.cause]) }),
     ...editFix(group.fix ?? cause.fix, service && stackOf(service)),
     otherCodes: connectionCodes(first),
-    level: 'harm',
+    level: levelOfBrokenConnection(sites),
     // A plain container has no row of its own.
     subject: service ? aboutService(service) : { ...theSwarm, name },
     evidence: [
       ...(isShared ? [affectedLine(affects.map(({ title }) => title))] : []),
       connections.map(quoteOf).find(Boolean) ?? copyNote,
     ],
-    sites: connections
-      .filter(isSite)
-      .map((route) => ({ name: nameSite(route, byName.get(route.service)), isDown: false })),
+    sites,
     affects,
     services: affects.map((affected) => affected.service),
     connections,

@@ -1,4 +1,5 @@
 // Lets the judge decide about the doctor's problems. The exit status, the headline and every format follow from that.
+import { describeEffects } from '../../diagnosis/diagnose';
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/swarm-problem';
 import type { Gate } from '../../problems/gate';
@@ -37,7 +38,7 @@ export function judgeSwarm(
   // A wait is about one deployment, but "well" must not hide an old error in a log.
   const isShown = ({ isListed, level, code }: Finding) =>
     isListed && (!wait || level !== 'note' || code === repeatedError.code);
-  const findings = foldSpecs(judgements.filter(isShown)).sort(byLevel);
+  const findings = foldCauses(foldSpecs(judgements.filter(isShown)).sort(byLevel));
 
   const isStopped = judgements.some(stops);
   const isRead = wait ? wait.outcome !== 'unread' : Boolean(examined);
@@ -55,6 +56,19 @@ export function judgeSwarm(
     isComplete: isRead && !lacksConnections,
     status: isStopped ? 1 : mayPass ? 0 : 2,
   };
+}
+
+/** Gives the problems with one cause one entry, which is that of a problem that stops the command, if any does. */
+function foldCauses(findings: readonly Finding[]): Finding[] {
+  return [...Map.groupBy(findings, (one) => one.problem.cause || one).values()].flatMap((same) => {
+    const first = same.find(stops) ?? same[0];
+    if (!first || same.length === 1) return same;
+
+    const effects = same.flatMap((one) => (one === first ? [] : one.problem));
+    const evidence = [...(first.evidence ?? []), ...describeEffects(first.problem, effects)];
+    const serviceIDs = first.problem.serviceIDs && [...new Set(same.flatMap((one) => one.problem.serviceIDs ?? []))];
+    return { ...first, evidence, problem: { ...first.problem, evidence, serviceIDs } };
+  });
 }
 
 /** Gives one mistake in the specs of several services one entry. */

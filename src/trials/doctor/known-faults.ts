@@ -5,12 +5,10 @@ import type { Verdict } from '../../diagnosis/wait';
 import type { EarlierState } from '../../diagnosis/wait-scope';
 import { failedBefore, findEarlierFaults, findFaultsSeenBefore } from '../../diagnosis/wait-scope';
 import { say } from '../../formats/message';
+import { toLasting } from '../../rules/updates/wait-timeout';
 
 /** Asks the judge whether a problem would pass, so that the wait may leave out its service. */
 export type Excuse = (problem: SwarmProblem) => Promise<boolean>;
-
-/** A wait has seen what one look can't: the service doesn't recover. */
-export const toLasting = (problem: SwarmProblem): SwarmProblem => ({ ...problem, level: 'failure', endsWait: true });
 
 export class KnownFaults {
   #earlier: ReadonlyMap<string, EarlierState> | undefined;

@@ -2,6 +2,7 @@
 import { english, say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
 import type { Advice } from '../../observation/fixes';
+import { levelOfBrokenConnection } from '../../rules/connections/broken-connection';
 import { errorResponses } from '../../rules/routes/error-responses';
 import { offerRollback } from '../../rules/updates/rollback-advice';
 import type { TriedConnection } from '../connections/connection';
@@ -55,7 +56,7 @@ function describeOutages(
 
   return {
     ...first,
-    level: sites.some(({ isDown }) => isDown) ? 'failure' : first.level,
+    level: levelOfBrokenConnection(sites),
     sites,
     evidence: [
       ...errors.values(),

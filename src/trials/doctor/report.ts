@@ -42,7 +42,7 @@ import type { PowerLoss, WhatIf } from './what-if';
 
 /** A problem with its parts, each of which a comment in a stack file can silence. */
 export interface ExaminedProblem extends SwarmProblem {
-  readonly connections?: readonly TriedConnection[];
+  readonly connections?: readonly TriedConnection[] | undefined;
   /** The cause of its error, if that isn't among its codes. */
   readonly confirmed?: Description | undefined;
   /** The causes that its error may have. A probe may decide them later. */

@@ -6,9 +6,11 @@ import type { BalancerOutcome } from '../../diagnosis/probe/script';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { joinSentences } from '../../observation/fixes';
+import type { FailingSite } from '../../observation/swarm-problem';
 import { shortList, verbatim } from '../../observation/swarm-problem';
 import { stops, toSeverity } from '../../problems/judgement';
 import { unlessShared } from '../../rules/data/separation';
+import { siteFailed } from '../../rules/routes/site-failed';
 import type { JudgedSwarm } from './judged';
 import type { WaitEnd } from './report';
 import type { PowerLoss } from './what-if';
@@ -28,7 +30,7 @@ export interface Table {
 
 /** Names the sites that fail, and then sums up the rest. */
 export function headlineOf(judged: JudgedSwarm): Message {
-  const sites = judged.findings.flatMap(({ problem }) => problem.sites ?? []);
+  const sites = listFailingSites(judged);
   const down = new Set(sites.flatMap(({ name, isDown }) => (isDown ? name : [])));
   const failing = shortList(sites.map(({ name }) => name).filter((name) => !down.has(name)));
 
@@ -40,6 +42,14 @@ export function headlineOf(judged: JudgedSwarm): Message {
   ];
   const summary = judged.wait ? summarizeWait(judged.wait, judged) : countProblems(judged);
   return sentences.reduceRight((rest, sentence) => joinSentences(sentence, rest), summary);
+}
+
+/** An asked address is left out if another problem names its host. */
+function listFailingSites({ findings }: JudgedSwarm): FailingSite[] {
+  const hosts = new Set(findings.flatMap(({ problem }) => problem.sites ?? []).map(({ name }) => name));
+  return findings.flatMap(({ problem: { code, subject, sites = [] } }) =>
+    code === siteFailed.code && hosts.has(new URL(subject.name).hostname) ? [] : sites,
+  );
 }
 
 function summarizeWait(
@@ -55,8 +65,11 @@ function summarizeWait(
     return say("The tasks of {0} are steady after {1}, but the stack doesn't work as it should.", stack, took);
   if (lacksConnections)
     return say("The tasks of {0} are steady after {1}, but the rest couldn't be examined.", stack, took);
-  return excused
-    ? say('The stack {0} is well after {1}, apart from {2}.', stack, took, excused)
+
+  const sites = findings.flatMap(({ problem: { code, subject } }) => (code === siteFailed.code ? subject.name : []));
+  const exceptions = [excused, ...sites].filter(Boolean).join(', ');
+  return exceptions
+    ? say('The stack {0} is well after {1}, apart from {2}.', stack, took, exceptions)
     : say('The stack {0} is well after {1}.', stack, took);
 }
 

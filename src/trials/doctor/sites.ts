@@ -6,6 +6,7 @@ import type { Observation } from '../../observation/observation';
 import { findLastSpell } from '../../observation/spells';
 import type { SwarmProblem, Unchecked } from '../../observation/swarm-problem';
 import { shortList, standingLimit } from '../../observation/swarm-problem';
+import { errorResponses } from '../../rules/routes/error-responses';
 import type { Site } from '../../rules/routes/site-failed';
 import {
   findFailingSites,
@@ -103,14 +104,15 @@ export function explainFailingSites(
   sites: readonly Site[],
   routes: readonly TriedConnection[],
   swarm: Observation,
-): SwarmProblem[] {
+): (SwarmProblem & { readonly connections: readonly TriedConnection[] | undefined })[] {
   return sites.flatMap((site) => {
     const { hostname, port, protocol } = new URL(site.name);
     const isAsked = (route: TriedConnection) =>
       isSite(route)
         ? nameSite(route, undefined).split('/')[0] === hostname
         : route.kind === 'port' && route.port === (Number(port) || (protocol === 'https:' ? 443 : 80));
-    const servers = routes.filter(isAsked).flatMap(({ leadsTo = [] }) => leadsTo);
+    const asked = routes.filter(isAsked);
+    const servers = asked.flatMap(({ leadsTo = [] }) => leadsTo);
 
     // A site gets one request each second.
     const first = swarm.now - 1_000 * findLastSpell(listVisits(site), isFailedVisit, provingAnswers).results.length;
@@ -118,6 +120,14 @@ export function explainFailingSites(
       (service) => servers.includes(service.Spec.Name) && changedJustBefore(service, { first }),
     );
     const names = changed.map(({ Spec }) => Spec.Name);
-    return findFailingSites([site]).map((problem) => ({ ...problem, ...offerRollback(problem, names) }));
+    const connections = findBrokenWays(site, asked);
+    return findFailingSites([site]).map((problem) => ({ ...problem, ...offerRollback(problem, names), connections }));
   });
+}
+
+/** Returns a site's routes, or else its port, if the copy shows that they account for each of its answers. */
+function findBrokenWays(site: Site, asked: readonly TriedConnection[]): readonly TriedConnection[] | undefined {
+  const ways = asked.some(isSite) ? asked.filter(isSite) : asked;
+  const isBroken = ({ result, code }: TriedConnection) => result === 'fails' && code !== errorResponses.code;
+  return ways.length > 0 && ways.every(isBroken) && listVisits(site).every(isFailedVisit) ? ways : undefined;
 }

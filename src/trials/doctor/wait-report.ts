@@ -1,7 +1,6 @@
 // Builds the report on the outcome of a deployment wait.
 
 import type { Observation, ServiceProblem, SwarmProblem } from '../../diagnosis';
-import { mergeByCause } from '../../diagnosis/diagnose';
 import type { Verdict, WatchedService } from '../../diagnosis/wait';
 import { formatDuration } from '../../formats/duration';
 import type { Message } from '../../formats/message';
@@ -13,9 +12,8 @@ import { dependenciesFirst } from '../../observation/order';
 import { peersUsedBy } from '../../observation/peers';
 import { aboutService, shortList, verbatim } from '../../observation/swarm-problem';
 import { rolledBack } from '../../rules/updates/rolled-back';
-import { describeWaitTimeout } from '../../rules/updates/wait-timeout';
+import { describeWaitTimeout, toLasting } from '../../rules/updates/wait-timeout';
 import type { KnownFaults } from './known-faults';
-import { toLasting } from './known-faults';
 import type { Examination } from './report';
 
 export interface WaitResult {
@@ -91,7 +89,7 @@ export function reportOfWait({
       basis,
       evidence,
     },
-    problems: [...mergeByCause(dependenciesFirst(problems, swarm)), ...faults.problems].map(faults.explain),
+    problems: [...dependenciesFirst(problems, swarm), ...faults.problems].map(faults.explain),
     unchecked: [
       ...(problem === undefined
         ? []
@@ -179,15 +177,13 @@ export function progressOf({ kind, running, completed, wanted, reason, problems 
 }
 
 function unfinished({ service, state }: WatchedService, troubles: readonly SwarmProblem[]): SwarmProblem {
-  return {
+  return toLasting({
     ...describeWaitTimeout(service.Spec.Name, progressOf(state)),
-    level: 'failure',
-    endsWait: true,
     subject: aboutService(service),
     evidence: [
       ...troubles.flatMap(({ message, evidence }) => [message, ...evidence]),
       ...(service.UpdateStatus?.Message ? [verbatim(service.UpdateStatus.Message)] : []),
     ],
     command: `docker service ps --no-trunc ${quoteIfNeeded(service.Spec.Name)}`,
-  };
+  });
 }

@@ -79,7 +79,8 @@ const exceptions: readonly Exception[] = [
     excuse: 'passed-in-plan',
     applies: hasPassedInPlan,
     reason: say('The plan has let it pass, because it isn’t new.'),
-    lowersTo: 'note',
+    // The user has asked about this site, so the report still names it.
+    lowersTo: ({ code }) => (code === siteFailed.code ? 'warning' : 'note'),
   },
   {
     excuse: 'new-volume',
@@ -226,8 +227,8 @@ function isSparedByTrial(problem: Problem, plan: Plan): boolean {
 }
 
 /** The tasks decide a wait, and so does a site that its visitors or the wait's own requests have found down. */
-function decidesWait({ code, endsWait, sites = [] }: WaitedProblem): boolean {
-  const isOutage = code === brokenConnection.code && sites.some(({ isDown }) => isDown);
+function decidesWait({ code, level, endsWait }: WaitedProblem): boolean {
+  const isOutage = code === brokenConnection.code && level === 'failure';
   return endsWait === true || code === siteFailed.code || isOutage;
 }
 

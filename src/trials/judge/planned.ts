@@ -15,7 +15,7 @@ import { isConnectionProblem } from '../plan/connection-problem';
 /** What the judge reads of a running swarm's problem. */
 export type WaitedProblem = Problem &
   Pick<SwarmProblem, 'endsWait' | 'wasFailing' | 'sites' | 'serviceIDs'> & {
-    readonly connections?: readonly TriedConnection[];
+    readonly connections?: readonly TriedConnection[] | undefined;
   };
 
 /** True if these judgements of a plan cover all of a problem. */
