@@ -16,8 +16,6 @@ describe('the gate', () => {
     ]);
   });
 
-  it('quotes the option as the user wrote it', () => {});
-
   it('says nothing if it stops nothing', () => {
     expect(messages([dataLoss()], gateAt('failure'))).toEqual([]);
   });

@@ -78,7 +78,8 @@ describe('the tree views', () => {
       ServiceStatus: { RunningTasks: 3, DesiredTasks: 2, CompletedTasks: 0 },
     });
     await model.refresh();
-    expect(new ServiceRows(model).roots()[1]?.description).toMatch(/\b1\/2\b/);
+    // The diagnosis works in slices of time.
+    await expect.poll(() => new ServiceRows(model).roots()[1]?.description).toMatch(/\b1\/2\b/);
   });
 
   it("a task's row starts with why it is pending, and says old or new version during an update", async () => {
