@@ -36,8 +36,11 @@ describe.each([
     expect(await run({ 'stack.yml': template, ...files })).toMatchObject({ status });
   });
 
-  it.each(['', 'stack.yml'])('with the argument %j says how to check a template with a condition', async (argument) => {
+  it.each([
+    ['', 0],
+    ['stack.yml', 2],
+  ])('with the argument %j says how to check a template with a condition', async (argument, status) => {
     const result = await run({ 'stack.yml': `${template}{% if a %}\n    user: a\n{% endif %}\n` }, argument);
-    expect(result).toEqual({ status: 0, text: expect.stringContaining('swarmscope check -') });
+    expect(result).toEqual({ status, text: expect.stringContaining('swarmscope check -') });
   });
 });

@@ -94,11 +94,11 @@ function needsRewrite(candidate: Candidate): boolean {
   return beforeDeploy(loaded).refusal !== undefined || findGaps(candidate).length > 0;
 }
 
-export const leaveTemplateOut = (path: string): LeftOut => ({
-  path,
-  kind: 'template',
-  reason: say('another tool changes the file before Docker reads it; pipe the result into "swarmscope check -"'),
-});
+export const unreadTemplate = say(
+  'another tool changes the file before Docker reads it; pipe the result into "swarmscope check -"',
+);
+
+export const leaveTemplateOut = (path: string): LeftOut => ({ path, kind: 'template', reason: unreadTemplate });
 
 /** Returns the candidates that we can't judge, each with its line for the user. `all` has every file of the search. */
 export function findUnjudged(

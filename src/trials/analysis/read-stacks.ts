@@ -4,7 +4,7 @@ import { uniqBy } from 'es-toolkit/array';
 import { memoize } from 'es-toolkit/function';
 import { messageOf } from '../../api/errors';
 import type { Message } from '../../formats/message';
-import { say } from '../../formats/message';
+import { english, say } from '../../formats/message';
 import { decodeTextFile } from '../../formats/text';
 import { definitionsKey } from '../../from-compose/definitions';
 import { listCommentedCodes } from '../../rules/check/silencing';
@@ -20,8 +20,8 @@ import { readProblem } from '../../stack/deploy/errors';
 import type { StackFiles } from '../../stack/deploy/read';
 import { readStack } from '../../stack/deploy/read';
 import { OwnImages } from '../../stack/images/own-images';
-import { baseName } from '../../stack/project/disk';
-import { leaveTemplateOut } from '../../stack/project/evidence';
+import { baseName, relativePath } from '../../stack/project/disk';
+import { leaveTemplateOut, unreadTemplate } from '../../stack/project/evidence';
 import { nameFromPath } from '../../stack/project/names';
 import type { OpenedProject, OpenedStack } from '../../stack/project/open';
 import { isUnsure } from '../../stack/project/open';
@@ -102,7 +102,10 @@ export async function readStacks(project: OpenedProject, request: AnalysisReques
         // Standard input has a template's rendered form.
         const fillsPlaceholders = !opened.evidence?.isVerbatim && baseName(opened.files[0]) !== '-';
         const from = { ...shared, fillsPlaceholders, env: await files.variablesOf(opened) };
-        stacks.push({ ...(await readWithDefinitions(opened, from, request)), isSearched, ownImages });
+        const read = await readWithDefinitions(opened, from, request);
+        if (opened.isNamed && isUnreadTemplate(read.written))
+          throw new Error(`${relativePath(folder, opened.files[0])}: ${english(unreadTemplate)}`);
+        stacks.push({ ...read, isSearched, ownImages });
       } catch (error) {
         unread.push({ opened, stack: opened.name ?? nameFromPath(opened.files[0]), error: messageOf(error) });
       }

@@ -25,14 +25,14 @@ it('quotes the error of a container that can’t start', async () => {
   expect(summary).toMatch(/repo_web can't start on .*permission denied.*\[start-failed\]/);
 });
 
-it('doesn’t fail for two services that had no common network under Compose either', async () => {
+it('fails for two services without a common network, because the deployment in its last step would stop', async () => {
   const { works, summary } = await tried(
     'web: {image: acme/web, restart: always, networks: [front], environment: {CACHE_URL: "redis://cache"}}, ' +
       'cache: {image: "redis:7", restart: always}}\nnetworks: {front: {}',
   );
 
-  expect(works).toBe(true);
-  expect(summary).toMatch(/Problems that remain:\n.*share no network/);
+  expect(works).toBe(false);
+  expect(summary).toMatch(/share no network.*\[no-shared-network\]/);
 });
 
 const client = 'web: {image: acme/web, restart: always, environment: {API: "http://back"}}';

@@ -5,8 +5,8 @@ import type { Conversion, ConvertOptions } from '../../from-compose/convert';
 import { convertCompose } from '../../from-compose/convert';
 import type { TriedConversion } from '../../from-compose/summary';
 import type { Judgement } from '../../problems/judgement';
+import { stops } from '../../problems/judgement';
 import { codesOf } from '../../problems/problem';
-import { noSharedNetwork } from '../../rules/names/no-shared-network';
 import { refusalProblem } from '../../rules/syntax/refused';
 import { exitLoop } from '../../rules/tasks/exit-loop';
 import { shortName } from '../../stack/convert/namespace';
@@ -24,10 +24,6 @@ export interface ConversionRequest extends ConvertOptions {
   readonly disk: ProjectDisk;
   readonly trial: Pick<TrialRequest, 'host' | 'disk' | 'onOutput'>;
 }
-
-/** Two services without a common network had none under Compose either, so the project works without one. */
-const isFailure = ({ problem, level }: Judgement): boolean =>
-  (level === 'failure' || level === 'harm') && !codesOf(problem).includes(noSharedNetwork.code);
 
 /** Throws if the project can't be read. */
 export async function tryConversion(request: ConversionRequest): Promise<TriedConversion> {
@@ -47,9 +43,9 @@ export async function tryConversion(request: ConversionRequest): Promise<TriedCo
 
   const problemsWith = (test: (judgement: Judgement) => boolean) =>
     found.filter(test).map((one) => ({ ...one.problem, ...one }));
-  const failures = problemsWith(isFailure);
+  const failures = problemsWith(stops);
   const doubts = problemsWith(({ level }) => level === 'doubt');
-  const problems = problemsWith((one) => !isFailure(one) && one.level !== 'doubt' && one.level !== 'note');
+  const problems = problemsWith((one) => !stops(one) && one.level !== 'doubt' && one.level !== 'note');
 
   const { env: _, literalFiles: __, called: ___, ...shown } = conversion;
   const remarks = addDrainRemarks(conversion, drained);
