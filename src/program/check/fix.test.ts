@@ -181,13 +181,13 @@ describe('convert', () => {
     expect([status, err.includes('won’t work')]).toEqual([expected, expected === 1]);
   });
 
-  it('lists two services that Compose kept apart too, and passes', async () => {
+  it('exits with 1 for two services that Compose kept apart too, as the plan does', async () => {
     const web = '{image: nginx, environment: [URL=redis://db:6379], networks: [a]}';
     const { status, err } = await run(
       convert,
       fileWith(`services: {web: ${web}, db: {image: redis}}\nnetworks: {a: {}}`),
     );
-    expect([status, err]).toEqual([0, expect.stringMatching(/Problems that remain:\n.*\bdb\b/)]);
+    expect([status, err]).toEqual([1, expect.stringMatching(/\bdb\b.*\[no-shared-network\]/)]);
   });
 
   it('exits with 1 if the result has an error', async () => {

@@ -3,7 +3,9 @@ import { english } from '../../formats/message';
 import { verbatim } from '../../observation/swarm-problem';
 import type { Look } from './after-wait';
 import { completeWait } from './after-wait';
+import { judgeSwarm } from './judged';
 import type { ExaminedProblem, WaitEnd } from './report';
+import { headlineOf } from './sections';
 import { asJudged, examination, problemAbout, repeat, siteWith, waitFor } from './testing/problems';
 
 const complete = (outcome: WaitEnd['outcome'], look: Partial<Look>, own: ExaminedProblem[] = []) =>
@@ -65,13 +67,13 @@ describe('a wait whose tasks are steady', () => {
   });
 
   it.each([
-    ['shop.test', ['shop.test']],
-    ['blog.test', ['blog.test', 'http://shop.test/']],
+    ['shop.test', 'shop.test is down.'],
+    ['blog.test', 'These sites are down: blog.test, http://shop.test/.'],
   ])('names the host of a failing address once, if the route of %s is down', (name, expected) => {
     const look = examination({ problems: [{ ...broken, sites: [{ name, isDown: true }] }] });
-    const { problems } = completeWait(examination({ wait: waitFor('steady') }), [siteWith(repeat(5, 502))], look);
+    const report = completeWait(examination({ wait: waitFor('steady') }), [siteWith(repeat(5, 502))], look);
 
-    expect(problems.flatMap(({ sites = [] }) => sites.map((site) => site.name))).toEqual(expected);
+    expect(english(headlineOf(judgeSwarm(report)))).toContain(expected);
   });
 });
 

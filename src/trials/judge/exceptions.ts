@@ -227,8 +227,8 @@ function isSparedByTrial(problem: Problem, plan: Plan): boolean {
 }
 
 /** The tasks decide a wait, and so does a site that its visitors or the wait's own requests have found down. */
-function decidesWait({ code, level, endsWait }: WaitedProblem): boolean {
-  const isOutage = code === brokenConnection.code && level === 'failure';
+function decidesWait({ code, endsWait, sites = [] }: WaitedProblem): boolean {
+  const isOutage = code === brokenConnection.code && sites.some(({ isDown }) => isDown);
   return endsWait === true || code === siteFailed.code || isOutage;
 }
 
