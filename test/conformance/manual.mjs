@@ -69,16 +69,16 @@ function sandbox(name) {
   fs.cpSync(path.join(root, 'examples'), path.join(cwd, 'examples'), { recursive: true });
   for (const [file, text] of Object.entries(inputs)) fs.writeFileSync(path.join(cwd, file), text);
   const home = path.join(base, name, 'home');
-  const context = path.join(home, '.docker/contexts/meta', createHash('sha256').update('prod').digest('hex'));
-  fs.mkdirSync(context, { recursive: true });
-  fs.writeFileSync(
-    path.join(context, 'meta.json'),
-    JSON.stringify({ Name: 'prod', Endpoints: { docker: { Host: prod } } }),
-  );
+  for (const [Name, Host] of Object.entries(contexts)) {
+    const context = path.join(home, '.docker/contexts/meta', createHash('sha256').update(Name).digest('hex'));
+    fs.mkdirSync(context, { recursive: true });
+    fs.writeFileSync(path.join(context, 'meta.json'), JSON.stringify({ Name, Endpoints: { docker: { Host } } }));
+  }
   return { cwd, env: { PATH: process.env.PATH, HOME: home, XDG_CACHE_HOME: path.join(base, 'cache') } };
 }
 
 const prod = `unix://${base}/prod.sock`;
+const contexts = { prod, 'swarm-2': `unix://${base}/2.sock`, 'swarm-3': `unix://${base}/3.sock` };
 const counts = { passed: 0, failed: 0 };
 
 /** Returns the reason why an example failed, or undefined if it passed. */
@@ -140,7 +140,7 @@ async function runPage(page, examples) {
 }
 
 const { cwd, env } = sandbox('prod');
-const server = start(`swarmscope serve --host ${prod}`, cwd, env);
+const server = start(`swarmscope serve --host ${Object.values(contexts).join(' --host ')}`, cwd, env);
 try {
   await server.ready;
   await start('docker stack deploy --detach=false -c stack.yml shop', cwd, { ...env, DOCKER_HOST: prod }).ready;
