@@ -57,6 +57,13 @@ function exchange(
 const get = (more = '') => `GET /_ping HTTP/1.1\r\nHost: docker\r\n${more}\r\n`;
 
 describe('the HTTP listener', () => {
+  it('sets no time limit for an idle connection, like Docker', async () => {
+    await listenUnix();
+    const head = await exchange(get());
+    expect(head).toMatch(/^Connection: keep-alive/im);
+    expect(head).not.toMatch(/^Keep-Alive: timeout/im);
+  });
+
   it('the HTTP listener creates its Unix socket with mode 0600', async () => {
     await listenUnix();
     expect(fs.statSync(socketPath()).mode & 0o777).toBe(0o600);

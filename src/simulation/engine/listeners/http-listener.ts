@@ -55,6 +55,8 @@ export async function listenHttp(address: ListenAddress, handle: RequestHandler)
   let loaded: Promise<BuildKit> | undefined;
   const buildKit = () => (loaded ??= import('./buildkit').then(({ BuildKit }) => new BuildKit(handle)));
   server.requestTimeout = 0;
+  // Docker closes no idle connection, so a client that was busy for a while finds its own still open.
+  server.keepAliveTimeout = 0;
   server.on('connection', (socket) => {
     sockets.add(socket);
     // Ignore socket errors, so that a client's disconnect never affects other clients.
