@@ -2,9 +2,10 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { TransportRequest } from '../client/transport';
 import { readRecords } from '../stack/releases/record';
+import type { WaitRequest } from './deploy';
 import { openSwarm, tagged } from './testing/machine';
 
-const { newStack, client, carryOut, intercept, dropAt } = await openSwarm();
+const { newStack, client, trial, carryOut, intercept, dropAt } = await openSwarm();
 
 const pair = (tag: number) => tagged({ a: tag, b: tag });
 const isUpdateOfService = ({ method, path }: TransportRequest) => method === 'POST' && path.startsWith('/services/');
@@ -256,6 +257,49 @@ it.each([
   expect((await stack.deploy(pair(1), { client: through, dialogs: { wait } })).outcome).toBe(outcome);
 });
 
+it('a failure stays one if the last look fails too', async () => {
+  const stack = newStack();
+  let isCut = false;
+  const through = intercept(({ path }) => (isCut && path.startsWith('/services?') ? refusal(403, 'no') : undefined));
+  async function wait() {
+    isCut = true;
+    return 'failed' as const;
+  }
+  expect((await stack.deploy(pair(1), { client: through, dialogs: { wait } })).outcome).toBe('failed');
+});
+
+it('Cancel stops the writes that are still to come', async () => {
+  const stack = newStack();
+  await stack.deploy(pair(1));
+  const cancel = new AbortController();
+  const through = intercept((request) => void (isUpdateOfService(request) && cancel.abort()));
+
+  const { outcome } = await stack.deploy(pair(2), { client: through, dialogs: { signal: cancel.signal } });
+  expect([outcome, await stack.describe()]).toEqual(['stopped', 'a:2, b:1']);
+});
+
+it('a release that has created only its network is unfinished', async () => {
+  const stack = newStack();
+  const through = intercept((request) => (isUpdateOfService(request) ? refusal(400, 'no') : undefined));
+  await stack.deploy(pair(1), { client: through });
+  expect(await stack.results()).toEqual(['1 unfinished']);
+});
+
+it('a state that another tool has made has the time of its last write, or the present if its services are gone', async () => {
+  const stack = newStack();
+  const ageOfNewest = async () => {
+    const { records, cluster } = await stack.history();
+    return [records.at(-1)?.result, Date.parse(cluster.time ?? '') - Date.parse(records.at(-1)?.time ?? '') > 30_000];
+  };
+  await stack.deployWithDocker(tagged({ a: 1 }));
+  await trial.pass(60_000);
+  expect(await ageOfNewest()).toEqual(['found', true]);
+
+  await stack.deploy(tagged({ a: 2 }));
+  await client.services.remove(`${stack.name}_a`);
+  expect(await ageOfNewest()).toEqual(['found', false]);
+});
+
 describe('a migration', () => {
   const file = (tag: number) => ({
     services: {
@@ -297,6 +341,17 @@ describe('a migration', () => {
     await stack.deploy(file(1));
     const wait = () => stack.hotfix('db', 'FIX=1').then(() => 'failed' as const);
     expect((await stack.deploy(file(2), { dialogs: { wait } })).outcome).toBe('replaced');
+  });
+
+  it('counts in the wait of a deployment, and not in that of a rollback', async () => {
+    const stack = newStack();
+    const lastWait = vi.fn(async (_: WaitRequest) => 'well' as const);
+    await stack.deploy(file(1));
+    await stack.deploy(file(2), { dialogs: { wait: lastWait } });
+    expect(lastWait.mock.lastCall?.[0].earlierJobs).toEqual([]);
+
+    await stack.rollBack('previous', { dialogs: { wait: lastWait } });
+    expect(lastWait.mock.lastCall?.[0].earlierJobs).toEqual([`${stack.name}_migrate`]);
   });
 
   it('isn’t run again by a rollback, and isn’t brought back', async () => {

@@ -191,6 +191,50 @@ describe('a rollback', () => {
     expect((await stack.results()).at(-1)).toBe('5 succeeded');
   });
 
+  it('writes each service once if it has no pace of its own, or if it is gone', async () => {
+    const stack = newStack();
+    for (const tag of [1, 2]) await stack.deploy(tagged({ a: tag }));
+    expect((await stack.rollback(1)).complete).toBeUndefined();
+
+    await stack.deploy(paced(3));
+    await stack.deploy(tagged({ b: 4 }));
+    expect((await stack.rollback(3)).complete).toBeUndefined();
+  });
+
+  it('leaves a change alone that another client has made before its last writes', async () => {
+    const stack = newStack();
+    for (const tag of [1, 2]) await stack.deploy(paced(tag));
+    const wait = () => stack.hotfix('a', 'FIX=1').then(() => 'well' as const);
+
+    const { outcome } = await stack.rollBack('previous', { dialogs: { wait } });
+    expect([outcome, await stack.describe(), (await stack.results()).at(-2)]).toEqual([
+      'replaced',
+      'a:1 FIX=1',
+      '3 unfinished',
+    ]);
+  });
+
+  it.each(['network', 'config'] as const)(
+    'needs each %s of its release, and none that Docker has built in',
+    async (kind) => {
+      const stack = newStack();
+      const name = `own-${kind}`;
+      const file = (a: object) => ({
+        services: { a: { image: 'acme/a:1', deploy: { replicas: 0 }, ...a } },
+        networks: { own: { name }, outer: { name: 'host', external: true } },
+        configs: { own: { name, file: 'page' } },
+      });
+      const files = { page: 'one' };
+      await stack.deploy(file({ networks: ['outer'] }), { files });
+      await stack.deploy(file({ [`${kind}s`]: ['own'] }), { files });
+      await stack.deploy(tagged({ a: 3 }));
+      await client[`${kind}s`].remove(name);
+
+      await expect(stack.rollback(2)).rejects.toThrow(`needs the ${kind} ${name}, which is gone`);
+      expect((await stack.rollBack(1)).outcome).toBe('well');
+    },
+  );
+
   it('that dies at that pace is unfinished, and the next one finishes it', async () => {
     const stack = newStack();
     for (const tag of [1, 2, 3]) await stack.deploy(paced(tag));

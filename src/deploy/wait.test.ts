@@ -9,6 +9,7 @@ import { TrialCluster } from '../trials/copy/trial-cluster';
 import { reportOfSwarm } from '../trials/report/of-swarm';
 import { planStack } from '../trials/report/testing/planned';
 import { stackOptions } from '../trials/run/change/testing/swarm';
+import type { WaitSettings } from './wait';
 import { awaitStack } from './wait';
 
 type Services = Readonly<Record<string, object>>;
@@ -19,7 +20,13 @@ function routed(name: string, port: number, rule = 'Host(`shop.test`)') {
 }
 
 /** Plans and sends `next` over `running`, and waits. `answer` gives the status of shop.test at a second of the wait. */
-async function release(running: Services, next: Services, accept: string[], answer?: (second: number) => number) {
+async function release(
+  running: Services,
+  next: Services,
+  accept: string[],
+  answer?: (second: number) => number,
+  more: Partial<WaitSettings> = {},
+) {
   const swarm = await TrialCluster.open({ host, nodes: 1 });
   const streams = { read: async () => new Uint8Array(), out() {}, err() {} };
   const send = (services: Services) =>
@@ -41,7 +48,9 @@ async function release(running: Services, next: Services, accept: string[], answ
   const siteWatch = answer && { sites: [{ name: 'http://shop.test/', answers }], stop: async () => {}, resume() {} };
   const settings = { gate, ignored: [], isSilenced: async () => false, planned: judgements, siteWatch, host };
   const clock = { now: () => now, sleep };
-  return awaitStack(swarm.client, 'shop', { ...settings, timeout: 300_000, clock }).finally(() => swarm.close());
+  return awaitStack(swarm.client, 'shop', { ...settings, ...more, timeout: 300_000, clock }).finally(() =>
+    swarm.close(),
+  );
 }
 
 const proxy = traefik();
@@ -76,4 +85,19 @@ it('two failures with one cause share an entry, and each needs its own acceptanc
   expect(await entriesWith()).toEqual([['shop_a', 'stops', expect.stringContaining('shop_b')]]);
   expect(await entriesWith('a')).toEqual([['shop_b', 'stops', expect.stringContaining('shop_a')]]);
   expect(await entriesWith('a', 'b')).toEqual([['shop_a', 'accepted', expect.stringContaining('shop_b')]]);
+});
+
+it.each<[string, Partial<WaitSettings>, number]>([
+  ['nothing excuses it', {}, 1],
+  ['a rollback doesn’t run that job', { earlierJobs: ['shop_job'] }, 0],
+  ['a rollback doesn’t run another job', { earlierJobs: ['shop_other'] }, 1],
+  ['the project silences it', { isSilenced: async () => true }, 0],
+])('whether a job that had failed before fails the wait, if %s', async (_, more, status) => {
+  const job = {
+    image: 'alpine',
+    command: 'false',
+    deploy: { mode: 'replicated-job', restart_policy: { condition: 'none' } },
+  };
+  const settings = { ...more, planned: undefined };
+  expect((await release({ job }, { c: { image: 'nginx' } }, [], undefined, settings)).status).toBe(status);
 });

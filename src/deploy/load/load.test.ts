@@ -54,3 +54,10 @@ it.each([
     expect(findCutVariables(env, expand)).toEqual(cut);
   },
 );
+
+it('leaves the error of a file of variables to its reader', () => {
+  const expand = (): never => {
+    throw new Error('unexpected character');
+  };
+  expect(findCutVariables({}, expand)).toEqual([]);
+});
