@@ -2,6 +2,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { TransportRequest } from '../client/transport';
 import { readRecords } from '../stack/releases/record';
+import { listUnneeded } from './clean-up';
 import type { WaitRequest } from './deploy';
 import { openSwarm, tagged } from './testing/machine';
 
@@ -298,6 +299,48 @@ it('a state that another tool has made has the time of its last write, or the pr
   await stack.deploy(tagged({ a: 2 }));
   await client.services.remove(`${stack.name}_a`);
   expect(await ageOfNewest()).toEqual(['found', false]);
+});
+
+it.each([
+  ['reads it', { a: { image: 'x', replikas: 2 } }, 'replikas'],
+  ['converts it', { a: { image: 'x', networks: ['lost'] } }, 'lost'],
+])('a release sends nothing if Docker refuses its file when it %s', async (_, services, word) => {
+  const stack = newStack();
+  const release = await stack.release({ services });
+
+  expect(release.refusal).toContain(word);
+  await expect(release.prepare(client)).rejects.toThrow(word);
+});
+
+describe('a stack with two secrets', () => {
+  const fileWith = (...names: string[]) => ({
+    ...tagged({ a: 1 }, { secrets: names }),
+    secrets: Object.fromEntries(names.map((name) => [name, { file: name }])),
+  });
+
+  it('records what each new version is a version of', async () => {
+    const stack = newStack();
+    await stack.deploy(fileWith('x', 'y'), { files: { x: '1', y: '1' } });
+    const { record } = await stack.deploy(fileWith('x', 'y'), { files: { x: '2', y: '2' } });
+
+    const versions = record?.created.filter(({ release }) => release === 2);
+    expect(versions?.map(({ name, versionOf }) => name === `${versionOf}_v2`)).toEqual([true, true]);
+  });
+
+  it('keeps the one that the files have dropped, also if no kept release needs it', async () => {
+    const stack = newStack();
+    const files = { x: '1', y: '1' };
+    await stack.deploy(fileWith('x', 'y'), { files });
+    const { record } = await stack.deploy(fileWith('y'), { files });
+
+    expect(record && listUnneeded(await stack.release(fileWith('y'), { files }), record, [record])).toEqual([]);
+  });
+
+  it('only stops if the engine refuses one for another reason than its contents', async () => {
+    const through = intercept(({ path }) => (path === '/secrets/create' ? refusal(403, 'forbidden') : undefined));
+    const { outcome } = await newStack().deploy(fileWith('x', 'y'), { files: { x: '1', y: '1' }, client: through });
+    expect(outcome).toBe('stopped');
+  });
 });
 
 describe('a migration', () => {

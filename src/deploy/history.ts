@@ -99,8 +99,7 @@ export function findPrevious({ records, state }: History): ReleaseRecord | undef
   if (!newest) return undefined;
   if (newest.result !== 'failed' && !isSound(newest)) return findWayBack(records);
 
-  const isEarlier = (record: ReleaseRecord) =>
-    record.number < originOf(newest) && originOf(record) < originOf(newest) && isSound(record);
+  const isEarlier = (record: ReleaseRecord) => record.number < originOf(newest) && isSound(record);
   const previous = records.findLast(
     (record) => isEarlier(record) && hasServices(record) && !isSameState(state, record.services),
   );

@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { removeObjects } from './clean-up';
+import { findTarget, makeRollback } from './rollback';
 import { openSwarm, tagged } from './testing/machine';
 
 const { newStack, client, trial, intercept, dropAt } = await openSwarm();
@@ -234,6 +235,58 @@ describe('a rollback', () => {
       expect((await stack.rollBack(1)).outcome).toBe('well');
     },
   );
+
+  it.each([
+    ['the engine refuses them', 'POST', 'a:1'],
+    ['another client changes the service right before them', 'GET', 'a:1 FIX=1'],
+  ])('has stopped at its last writes if %s', async (_, method, state) => {
+    const stack = newStack();
+    for (const tag of [1, 2]) await stack.deploy(paced(tag));
+    let isArmed = false;
+    const through = intercept((request) => {
+      if (!isArmed || request.method !== method || !request.path.startsWith('/services/')) return undefined;
+
+      isArmed = false;
+      return method === 'POST' ? refusal(400, 'no') : stack.hotfix('a', 'FIX=1');
+    });
+    async function wait() {
+      isArmed = true;
+      return 'well' as const;
+    }
+
+    const { outcome } = await stack.rollBack('previous', { client: through, dialogs: { wait } });
+    expect([outcome, await stack.describe()]).toEqual(['stopped', state]);
+  });
+
+  it.each([
+    ['has completed', ['true'], 'alpine:3.20'],
+    ['still runs', ['sleep', '99999'], 'alpine:3.19'],
+  ])('runs a service that may end again only if it is a server: it %s', async (_, command, image) => {
+    const stack = newStack();
+    const deploy = { restart_policy: { condition: 'on-failure' } };
+    for (const tag of ['3.19', '3.20'])
+      await stack.deploy({ services: { a: { image: `alpine:${tag}`, command, deploy } } });
+
+    await stack.rollBack(1);
+    expect(await stack.describe()).toBe(image);
+  });
+
+  it('finds the config with a service’s credentials by its name', async () => {
+    const stack = newStack();
+    const { ID } = await client.configs.create({ Name: 'login', Data: btoa('{}') });
+    await stack.deploy(tagged({ a: 1 }));
+    const history = await stack.history();
+    const ContainerSpec = { Image: 'acme/a:2', Privileges: { CredentialSpec: { Config: 'login' } } };
+    const services = [{ Name: `${stack.name}_a`, TaskTemplate: { ContainerSpec } }];
+
+    const rollback = makeRollback(history, { ...findTarget(history, 1), services }, undefined);
+    expect(JSON.stringify((await rollback.prepare(client)).steps[0]?.request.body)).toContain(`"Config":"${ID}"`);
+  });
+
+  it('has nothing to remove if an object is gone already', async () => {
+    const gone = { kind: 'secrets', name: 'gone', release: 1 } as const;
+    expect(await removeObjects(client, 'any', [gone], async () => {})).toEqual([]);
+  });
 
   it('that dies at that pace is unfinished, and the next one finishes it', async () => {
     const stack = newStack();
