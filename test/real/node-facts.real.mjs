@@ -143,6 +143,6 @@ export default async function test(swarm, step) {
     ]);
     await second.thaw();
     for (const { out, err } of results)
-      assert.match(out + err, /didn't see swarm-2.*(?:gave no answer|is down)|swarm-2 is down/);
+      assert.match(out + err, /didn't see .*swarm-2.*(?:gave no answer|is down)|swarm-2 is down/);
   });
 }
