@@ -147,3 +147,24 @@ describe("the cause and the fix in a service's problem", () => {
     },
   );
 });
+
+it.each<[string, string, boolean]>([
+  ['run', 'sleep 99998', true],
+  ['crash at their start', 'sleep 1; exit 1', false],
+])('an update is only monitored once all new tasks have outlasted their start: they %s', async (_, script, isEver) => {
+  const swarm = await testSwarm();
+  await swarm.create('web', { replicas: 2, script: 'sleep 99999' });
+  await swarm.pass(60);
+  await swarm.update('web', { replicas: 2, script });
+
+  const newTasksWhileMonitored = new Set<number>();
+  for (let half = 0; half < 100; half++) {
+    await swarm.pass(0.5);
+    const seen = await readObservation(swarm.client, { gossip: false });
+    const running = seen.tasks?.filter(
+      ({ Status, Spec }) => Status.State === 'running' && JSON.stringify(Spec).includes(script),
+    );
+    if (stateOf(seen.services![0]!, seen.tasks, seen).isMonitored) newTasksWhileMonitored.add(running?.length ?? 0);
+  }
+  expect([...newTasksWhileMonitored]).toEqual(isEver ? [2] : []);
+});

@@ -43,6 +43,8 @@ export interface ServiceState {
   readonly reason?: Message;
   /** True if all tasks run, but haven't run long enough yet. */
   readonly isVerifying?: boolean;
+  /** True if an update has replaced all tasks, they have outlasted their start, and the swarm only monitors them. */
+  readonly isMonitored?: boolean;
   /** True if the tasks are fine, but haven't reached the caller's `minUptime` yet. */
   readonly isYoung?: boolean;
   /** The time of the latest failure. Set only if every slot has a starting or running task, which may still succeed. */
@@ -133,8 +135,19 @@ export function stateOf(
         : isJob(service) && counts.running > 0
           ? say('running')
           : say('starting');
-  return { ...counts, kind: 'changing', problems, reason: warning?.reason ?? step };
+  const hasStarted = (slot: Slot) => !isOutdated(slot) && timeInState(slot.current, swarm) >= crashAtStart;
+  const isMonitored = service.UpdateStatus?.State === 'updating' && missing === 0 && !warning && open.every(hasStarted);
+  return {
+    ...counts,
+    kind: 'changing',
+    problems,
+    reason: warning?.reason ?? step,
+    ...(isMonitored && { isMonitored }),
+  };
 }
+
+/** A program that can't start at all usually ends within so many milliseconds. */
+const crashAtStart = 2_000;
 
 /** True if a slot's task seems to have completed its work, for good or until its next periodic run. */
 export function isDone({ current, lastEnd }: Slot): boolean {

@@ -96,7 +96,7 @@ export async function deployWithOutput(run: Run, confirmed: ConfirmedRelease): P
 }
 
 const isRunning = ({ state }: WatchedService): boolean =>
-  state.kind === 'well' || state.isYoung === true || state.isVerifying === true;
+  state.kind === 'well' || state.isVerifying === true || state.isMonitored === true;
 
 function awaitServices(
   run: Run,
