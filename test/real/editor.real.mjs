@@ -195,6 +195,9 @@ async function rollBackFromList(workbench) {
 
 async function outlastManager(swarm, workbench) {
   const [manager] = swarm.nodes;
+  // A manager that thaws may take nodes for down, which would pause an update that is still under way.
+  const updateState = () => swarm.docker('service', 'inspect', '--format', '{{.UpdateStatus.State}}', 'blog_site');
+  await workbench.until(async () => (await updateState()) === 'completed', 'the update to end');
   await manager.freeze();
   await workbench.notification('keeps waiting').finally(() => manager.thaw());
   await workbench.shot('hanging');

@@ -80,7 +80,7 @@ export default async function test(swarm, step) {
     });
 
     await step("the wait and doctor fail for a lost name whose use the log didn't show", async () => {
-      const report = await deploy(1, { hosts: ['staging.test', 'store.test'] }, '--min-uptime', '15s');
+      const report = await deploy(1, { hosts: ['staging.test', 'store.test'] });
       assert.match(report, /^Plan .*a host name is no longer served.*^shop\.test is down\./ms);
       assert.doesNotMatch(report, /staging\.test.*\b200\b/);
       assert.match((await swarm.swarmscope('doctor')).out, /^shop\.test is down\..*no longer reach s_site/s);
