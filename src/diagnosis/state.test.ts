@@ -148,23 +148,28 @@ describe("the cause and the fix in a service's problem", () => {
   );
 });
 
-it.each<[string, string, boolean]>([
-  ['run', 'sleep 99998', true],
-  ['crash at their start', 'sleep 1; exit 1', false],
-])('an update is only monitored once all new tasks have outlasted their start: they %s', async (_, script, isEver) => {
-  const swarm = await testSwarm();
-  await swarm.create('web', { replicas: 2, script: 'sleep 99999' });
-  await swarm.pass(60);
-  await swarm.update('web', { replicas: 2, script });
+it.each<[string, string, ServiceOptions, boolean]>([
+  ['run', 'sleep 99998', {}, true],
+  ['run, with a delay between them', 'sleep 99998', { UpdateConfig: { Parallelism: 1, Delay: 10e9 } }, true],
+  ['crash at their start', 'sleep 1; exit 1', {}, false],
+  ['start together and crash', 'sleep 1; exit 1', { UpdateConfig: { Parallelism: 2 } }, false],
+])(
+  'an update is only monitored once all new tasks have outlasted their start: they %s',
+  async (_, script, pace, isEver) => {
+    const swarm = await testSwarm();
+    await swarm.create('web', { replicas: 2, script: 'sleep 99999' });
+    await swarm.pass(60);
+    await swarm.update('web', { replicas: 2, script, ...pace });
 
-  const newTasksWhileMonitored = new Set<number>();
-  for (let half = 0; half < 100; half++) {
-    await swarm.pass(0.5);
-    const seen = await readObservation(swarm.client, { gossip: false });
-    const running = seen.tasks?.filter(
-      ({ Status, Spec }) => Status.State === 'running' && JSON.stringify(Spec).includes(script),
-    );
-    if (stateOf(seen.services![0]!, seen.tasks, seen).isMonitored) newTasksWhileMonitored.add(running?.length ?? 0);
-  }
-  expect([...newTasksWhileMonitored]).toEqual(isEver ? [2] : []);
-});
+    const newTasksWhileMonitored = new Set<number>();
+    for (let half = 0; half < 100; half++) {
+      await swarm.pass(0.5);
+      const seen = await readObservation(swarm.client, { gossip: false });
+      const running = seen.tasks?.filter(
+        ({ Status, Spec }) => Status.State === 'running' && JSON.stringify(Spec).includes(script),
+      );
+      if (stateOf(seen.services![0]!, seen.tasks, seen).isMonitored) newTasksWhileMonitored.add(running?.length ?? 0);
+    }
+    expect([...newTasksWhileMonitored]).toEqual(isEver ? [2] : []);
+  },
+);

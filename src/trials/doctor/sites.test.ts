@@ -88,3 +88,13 @@ describe('the rollback for a failing site', () => {
     expect(findCommands('http://shop.test/', published(80), 100)).toEqual([undefined]);
   });
 });
+
+it.each([
+  ['the copy shows its fault', 'port-not-served', true],
+  ['only the access log shows errors', 'error-responses', false],
+])('whether a failing route accounts for a site that is down, if %s', (_, code, accounts) => {
+  const route = tried({ kind: 'route', url: 'http://shop.test/', result: 'fails', code });
+  const [problem] = explainFailingSites([siteWith(repeat(10, 502))], [route], swarmAt(100, [], []));
+
+  expect(problem?.connections).toEqual(accounts ? [route] : undefined);
+});
