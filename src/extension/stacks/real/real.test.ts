@@ -123,11 +123,13 @@ const documents = {
 
 const root = fs.mkdtempSync(path.join(os.tmpdir(), 'releases-'));
 let folder = root;
-beforeEach(() => {
+beforeEach(async () => {
   folder = fs.mkdtempSync(path.join(root, 'project-'));
   Object.assign(app, { realLabel: 'prod', readOnly: false });
   Object.assign(user, { dialog: '', confirms: true, trustsWorkspace: true, progress: [], onPause: async () => {} });
   onRequest = () => {};
+  // The model may have met the outage of an earlier test.
+  await model.refresh();
 });
 afterAll(async () => {
   model.stop();
