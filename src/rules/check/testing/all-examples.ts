@@ -11,7 +11,7 @@ export async function loadExamples(): Promise<Map<Cause, readonly Example[]>> {
   for (const [family, causes] of Object.entries(families)) {
     for (const cause of causes) {
       const file = path.resolve(import.meta.dirname, '../..', family, `${cause.code}.examples.ts`);
-      found.set(cause, fs.existsSync(file) ? (await import(file)).examples : []);
+      found.set(cause, fs.existsSync(file) ? ((await import(file)).examples ?? []) : []);
     }
   }
   return found;

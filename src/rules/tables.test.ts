@@ -1,0 +1,27 @@
+import { globSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import type { Table } from './testing/table';
+import { isAsWanted } from './testing/table';
+
+const files = globSync('*/*.examples.ts', { cwd: import.meta.dirname }).sort();
+
+for (const file of files) {
+  const { tables = [] }: { tables?: readonly Table[] } = await import(path.join(import.meta.dirname, file));
+
+  for (const cases of tables) {
+    const [fault] = cases;
+
+    describe(`${file}: ${fault.condition}`, () => {
+      it('is reported, and has a row that is reported otherwise', () => {
+        expect(fault.wanted).not.toEqual([]);
+        expect(cases.some(({ wanted }) => String(wanted) !== String(fault.wanted))).toBe(true);
+      });
+
+      it.each(cases.map((one) => [one.condition, one] as const))('%s', async (_, one) => {
+        const found = await one.find();
+        expect(isAsWanted(found, one), `wanted ${one.wanted.join(' | ')}\nfound ${found.join('\n| ')}`).toBe(true);
+      });
+    });
+  }
+}
