@@ -116,6 +116,13 @@ module.exports = {
       to: {},
     },
     {
+      name: 'copies-only-from-with-copy',
+      comment: 'call withCopy, which fits, fills and closes a copy in the same way for every question',
+      severity: 'error',
+      from: { path: '^src/', pathNot: [TEST, '^src/trials/copy/with-copy\\.ts$'] },
+      to: { path: '^src/trials/copy/(trial-cluster|copy-cluster)\\.ts$', dependencyTypesNot: ['type-only'] },
+    },
+    {
       name: 'deploy-without-guesses',
       comment: 'a deployment has only what the user has stated: no search, no template, no example and no assumption',
       severity: 'error',

@@ -3,7 +3,6 @@ import { withImageRecords } from '../simulation/daemon/images/images-text';
 import { completeProject } from '../trials/analysis/complete';
 import { confineToRepository } from '../trials/analysis/node-paths';
 import { findKnownProfile } from '../trials/analysis/trial';
-import { assumedLines } from '../trials/complete/fitting/assumption';
 import { hasMissingInputs } from '../trials/complete/fitting/complete-stack';
 import { defaultChaosLimits } from '../trials/exercises/chaos/chaos';
 import { tryChaos } from '../trials/exercises/chaos/stack-chaos';
@@ -46,22 +45,19 @@ export async function chaos(args: readonly string[]): Promise<number> {
     if (!stack) throw new Error(unread[0]?.error);
 
     const { cluster, imagesFile, trial } = settings;
-    const { missing } = stack;
     const inputs = {
       cluster,
-      missing,
-      stack: { ...stack, name: stack.stack },
+      stack,
       disk: trial.disk,
       host: trial.host,
       profile: findKnownProfile(settings),
       images: withImageRecords(imagesFile?.text, stack.imageRecords),
-      assumed: assumedLines(stack.assumptions),
     };
     const shown = { stacks: [stack], project: opened.own.project, known: cluster };
     const progress = new Progress(1);
     const trying = progress.during(() => tryChaos(inputs, { ...disturbance, progress: progress.onDisturb }));
     const whole = await trying.catch(async (error: Error) => {
-      const hint = hasMissingInputs(missing) ? `\n${missingHelp.trimEnd()}` : '';
+      const hint = hasMissingInputs(stack.missing) ? `\n${missingHelp.trimEnd()}` : '';
       throw new Error((await outside.hiddenIn(error.message, shown)) + hint);
     });
 

@@ -3,6 +3,7 @@ import '../imitations/guests/install';
 import path from 'node:path';
 import type { ProfileName } from '../api';
 import { disk } from '../client/user-files/node/disk';
+import { english } from '../formats/message';
 import { decodeTextFile, isUtf16, utf16WithoutBomError } from '../formats/text';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
@@ -91,17 +92,22 @@ async function runFile(
   };
   const results: ScenarioResult['tests'][number][] = [];
   for (const selected of tests.filter((test) => test.name.includes(only))) {
-    const { name, took, failure } = await runTest({ ...cluster, profile: engine ?? cluster.profile }, selected, {
-      host: nodeTimers,
-      files,
-      disk,
-      ...given,
-    });
+    const { name, took, failure, notChecked } = await runTest(
+      { ...cluster, profile: engine ?? cluster.profile },
+      selected,
+      {
+        host: nodeTimers,
+        files,
+        disk,
+        ...given,
+      },
+    );
     results.push({
       name,
       ...at(selected.place),
       took,
       ...(failure ? { failure: { ...at(failure.place), message: failure.message, at: failure.at } } : {}),
+      notChecked: notChecked?.map(english),
     });
   }
   return { file, tests: results, problems: [] };

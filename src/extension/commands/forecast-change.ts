@@ -7,7 +7,8 @@ import type { EngineClient } from '../../client/engine-client';
 import type { RegistryAnswers } from '../../stack/change/registry';
 import type { ClusterView } from '../../stack/checks';
 import { readCluster } from '../../stack/snapshot/read-swarm';
-import type { JudgedPlan, PlanOptions } from '../../trials/plan/plan';
+import type { TrialSettings } from '../../trials/plan/inputs';
+import type { JudgedPlan } from '../../trials/plan/plan';
 import type { AppliedChange } from '../../trials/run/prepared/apply';
 import type { Change } from '../../trials/run/prepared/changes';
 import { changesOf } from '../../trials/run/prepared/changes';
@@ -23,7 +24,7 @@ import { notifyProgress } from '../ui/notify';
 import { knownObjects } from './change-texts';
 import type { ForecastFacts } from './forecast-text';
 
-export interface CopyOptions extends Pick<PlanOptions, 'profile' | 'state' | 'onWait'> {
+export interface CopyOptions extends Pick<TrialSettings, 'profile' | 'state' | 'onWait'> {
   readonly cluster: ClusterView;
   readonly signal: AbortSignal;
 }

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import type { LabServicePast, Service, ServiceSpec } from '../../api';
+import { messageOf } from '../../api/errors';
 import { formatMessage } from '../../formats/message';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { parseTimestamp } from '../../simulation/runtime';
@@ -290,17 +291,13 @@ export class RolloutPanel implements vscode.Disposable {
       if (abort.signal.aborted) return;
       const spec = planned(knobs, service.Spec);
       const { notes, ...surroundings } = await trialInputOf(this.#app, service);
-      const { Name } = service.Spec;
-      const options = { ...surroundings, service: Name, spec, newTasksFail: fails };
+      const options = { ...surroundings, service, spec, isMeantToFail: fails };
       const trial = await trials.run('tryUpdate', { ...options, host: nodeTimers, signal: abort.signal });
       if (abort.signal.aborted) return;
-      if (trial.refusal !== undefined || !trial.rollout) {
-        const why = trial.refusal ?? trial.doubts.join('\n');
-        this.#post({ kind: 'wrong', side, asked, message: why, fields: {} });
-        return;
-      }
+      if (trial.refusal !== undefined) throw new Error(trial.refusal);
+
       const rolloutChart = chartOf(
-        { ...historyOfTrial(trial), wanted: spec.Mode?.Replicated?.Replicas },
+        { ...historyOfTrial(trial.rollout ?? { tasks: [], updates: [] }), wanted: spec.Mode?.Replicated?.Replicas },
         spec.UpdateConfig,
       );
       this.#post({
@@ -313,8 +310,7 @@ export class RolloutPanel implements vscode.Disposable {
         notes: [...notes, ...trial.doubts],
       });
     })().catch((error: unknown) => {
-      const text = error instanceof Error ? error.message : String(error);
-      this.#post({ kind: 'wrong', side, asked, message: text, fields: {} });
+      if (!abort.signal.aborted) this.#post({ kind: 'wrong', side, asked, message: messageOf(error), fields: {} });
     });
     await this.#trialQueue;
   }

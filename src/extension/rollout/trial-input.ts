@@ -25,19 +25,20 @@ export async function trialInputOf(
 }> {
   const { nodes, networks } = app.model.objects;
   const others = app.model.objects.services.values().filter(({ ID }) => ID !== service.ID);
-  const tasks = others.reduce((sum, { ServiceStatus }) => sum + (ServiceStatus?.DesiredTasks ?? 0), 0);
-  const alone = tasks > maxOtherTasks;
+  const otherTasks = others.reduce((sum, { ServiceStatus }) => sum + (ServiceStatus?.DesiredTasks ?? 0), 0);
+  const alone = otherTasks > maxOtherTasks;
   // Traefik's refresh is a part of the outage.
   const services = [...(alone ? others.filter(mayBeTraefik) : others), service];
   const uses = (kind: 'Secrets' | 'Configs') =>
     services.some(({ Spec }) => (Spec.TaskTemplate.ContainerSpec?.[kind] ?? []).length > 0);
-  const [secrets, configs, images] = await Promise.all([
+  const [secrets, configs, tasks, images] = await Promise.all([
     uses('Secrets') ? app.client.secrets.list() : [],
     uses('Configs') ? app.client.configs.list() : [],
+    app.client.tasks.list(alone ? { service: services.map(({ ID }) => ID) } : {}),
     app.real === undefined ? [] : readManagerImages(app.client, [service]),
   ]);
   return {
-    cluster: { nodes: nodes.values(), networks: networks.values(), services, secrets, configs, images },
+    cluster: { nodes: nodes.values(), networks: networks.values(), services, tasks, secrets, configs, images },
     state: app.real === undefined && !alone ? await app.client.lab.state() : undefined,
     profile: await profileOf(app.client),
     notes: [

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { formatDuration } from '../../formats/duration';
+import { formatMessage } from '../../formats/message';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { ParsedScenario } from '../../trials/exercises/scenario/read-scenario';
 import { readScenario } from '../../trials/exercises/scenario/read-scenario';
@@ -71,7 +72,8 @@ async function runOne(
     run.skipped(item);
     return;
   }
-  run.appendOutput(`${resultText(result)}\r\n`, undefined, item);
+  const questions = result.notChecked?.map((question) => formatMessage(question, t)) ?? [];
+  for (const line of [resultText(result), ...questions]) run.appendOutput(`${line}\r\n`, undefined, item);
   const took = performance.now() - began;
   if (!result.failure) {
     run.passed(item, took);

@@ -1,6 +1,6 @@
 // What a command or view asks of the analysis, and what it gets.
 
-import type { ServiceSpec } from '../../api';
+import type { ProfileName, ServiceSpec } from '../../api';
 import type { Message } from '../../formats/message';
 import type { Gate } from '../../problems/gate';
 import type { Judgement } from '../../problems/judgement';
@@ -14,7 +14,8 @@ import type { SourceDocument } from '../../stack/yaml/source';
 import type { CompleteStack } from '../complete/fitting/complete-stack';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
 import type { EarlierSide } from '../judge/facts';
-import type { Plan, PlanOptions } from '../plan/plan';
+import type { StackInput, TrialSettings } from '../plan/inputs';
+import type { Plan } from '../plan/plan';
 import type { DeclaredConnection } from './connections';
 import type { CopyContents } from './deploy';
 import type { TrialMemory } from './memory';
@@ -63,7 +64,7 @@ export interface AnalysisRequest {
   readonly trial?: TrialRequest;
 }
 
-export type CompletedStack = CompleteStack & Pick<PlanOptions, 'stack' | 'isNeighbour'>;
+export type CompletedStack = CompleteStack & Pick<StackInput, 'stack' | 'isNeighbour'>;
 
 /** What `deploy` has decided about a stack before its plan. It is plain data, because it may cross threads. */
 export interface PreparedStack {
@@ -73,7 +74,9 @@ export interface PreparedStack {
   readonly cutVariables: readonly string[];
 }
 
-export interface TrialRequest extends Omit<PlanOptions, keyof CompletedStack | 'cluster' | 'images' | 'onDeploy'> {
+export interface TrialRequest
+  extends Omit<TrialSettings, 'cluster' | 'images' | 'onDeploy'>,
+    Pick<StackInput, 'prune'> {
   /** If true, examples replace all missing variables and files. */
   readonly assumesAll?: boolean | undefined;
   /** True if Docker itself will read the files. It ignores the variables that a converted stack defines. */
@@ -90,7 +93,7 @@ export interface TrialRequest extends Omit<PlanOptions, keyof CompletedStack | '
   readonly askRegistries?: (
     stacks: readonly CompletedStack[],
     cluster: ClusterView | undefined,
-  ) => Promise<Pick<PlanOptions, 'registry' | 'logins'>>;
+  ) => Promise<Pick<TrialSettings, 'registry' | 'logins'>>;
   readonly onProgress?: (stack: string, position: number, count: number) => void;
 }
 
@@ -123,7 +126,7 @@ export interface Analysis {
 export interface TrialResult {
   /** The stacks as the copy got them, also the neighbours. */
   readonly completed: readonly CompletedStack[];
-  readonly profile: NonNullable<PlanOptions['profile']>;
+  readonly profile: ProfileName;
   /** Undefined if no stack got as far as the copy. */
   readonly nodeCount: number | undefined;
   /** Empty unless the request has `listsConnections`. */

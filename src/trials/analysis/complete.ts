@@ -145,10 +145,7 @@ function neighboursToDeploy({ stacks, neighbours }: Round, { cluster }: Analysis
 export async function findNear({ stacks }: Completion, touched: ReadonlySet<string>, request: RequestWithTrial) {
   if (request.cluster) return stacks.map(({ stack }) => stack);
 
-  const { host, disk } = request.trial;
-  const images = request.imagesFile?.text;
-  const footprints = await readFootprints(stacks.map((stack) => ({ ...stack, host, disk, images })));
-
+  const footprints = await readFootprints({ ...request.trial, images: request.imagesFile?.text }, stacks);
   return findSurroundings(footprints, touched);
 }
 

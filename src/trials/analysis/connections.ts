@@ -16,7 +16,8 @@ import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import type { MapService } from '../connections/map/connection-map';
 import { describeFix, explainsConnection } from '../judge/links';
-import type { JudgedPlan, Plan, PlanOptions } from '../plan/plan';
+import type { StackInput } from '../plan/inputs';
+import type { JudgedPlan, Plan } from '../plan/plan';
 import { allOfKind, assumptionsOf, countSilenced, doubtsAndLimits, listTaskFailures, planOf } from '../plan/verdict';
 import type { AnalysedStack } from './analysis';
 import type { Declaration } from './declaration';
@@ -74,7 +75,7 @@ export function decideConnections(compared: Plan['compared'], fileProblems: read
 /** Gives each of a stack's connections the line that declares it, or that of its mistake, as all commands do. */
 export async function declareConnections(
   { plan, judgements, written }: AnalysedStack,
-  stacks: readonly Pick<PlanOptions, 'stack' | 'loaded' | 'read'>[],
+  stacks: readonly Pick<StackInput, 'stack' | 'loaded' | 'read'>[],
 ): Promise<DeclaredConnection[]> {
   const owners = ownersOfServices(stacks);
   const heard = judgements

@@ -13,13 +13,13 @@ import { tryConnection } from '../connections/try';
 import { withOutcome } from '../connections/try-all';
 import { tryDespiteCrashes } from '../connections/try-on-copy';
 import type { TrialCluster } from '../copy/trial-cluster';
+import type { StackInput } from '../plan/inputs';
 import { inventionsOf } from '../plan/inventions/inventions';
-import type { PlanOptions } from '../plan/plan';
 
 /** `owners` has the stack of each service. Only a failure counts: a service that doesn't run has no working connection. */
 export async function connectionsOfCrashed(
   trial: TrialCluster,
-  owners: ReadonlyMap<string, PlanOptions>,
+  owners: ReadonlyMap<string, StackInput>,
 ): Promise<TriedConnection[]> {
   const copy = new CopyView(trial);
   const crashed = copy.names.services.filter(

@@ -20,7 +20,7 @@ import { pairsAt, traefikPairsOf, valueRangeOf } from '../../stack/proxies/pairs
 import type { Path, Range, YamlValue } from '../../stack/yaml/values';
 import { isList, isMap } from '../../stack/yaml/values';
 import type { Connection, Outcome } from '../connections/connection';
-import type { PlanOptions } from '../plan/plan';
+import type { StackInput } from '../plan/inputs';
 
 /** A part of a line. Lines are counted from 1, and the columns `start` and `end` from 0. */
 export interface LinePart {
@@ -34,7 +34,7 @@ export interface Declaration extends LinePart {
   readonly file: string;
 }
 
-export type StackFiles = Pick<PlanOptions, 'stack' | 'loaded' | 'read'>;
+export type StackFiles = Pick<StackInput, 'stack' | 'loaded' | 'read'>;
 
 /** A connection, with the service of the files that has it. */
 interface Search extends StackFiles {

@@ -4,7 +4,8 @@ import { isTerminal } from '../../api';
 import type { TriedConnection } from '../connections/connection';
 import type { ServiceState } from '../connections/map/connection-map';
 import type { TrialCluster } from '../copy/trial-cluster';
-import type { PlanOptions, TriedPlan } from '../plan/plan';
+import type { StackInput, TrialSettings } from '../plan/inputs';
+import type { TriedPlan } from '../plan/plan';
 import { tryDeployment } from '../run/stacks/plan-stacks';
 import { connectionsOfCrashed } from './crashed-clients';
 import { applyCopyRules } from './on-copy';
@@ -24,13 +25,17 @@ export interface Deployment extends CopyContents {
 }
 
 /** Without `listsConnections`, the result has only the plans and the number of nodes. */
-export async function deployStacks(stacks: readonly PlanOptions[], listsConnections = false): Promise<Deployment> {
+export async function deployStacks(
+  settings: TrialSettings,
+  stacks: readonly StackInput[],
+  listsConnections = false,
+): Promise<Deployment> {
   let nodeCount: number | undefined;
   let ofCrashed: TriedConnection[] = [];
   let contents: CopyContents = { services: [], networks: [] };
 
-  const afterTrial: PlanOptions['afterTrial'] = async (copy, plans) => {
-    await stacks[0]?.afterTrial?.(copy, plans);
+  const afterTrial: TrialSettings['afterTrial'] = async (copy, plans) => {
+    await settings.afterTrial?.(copy, plans);
     nodeCount = copy.all('node').length;
     if (!listsConnections) return;
 
@@ -38,7 +43,7 @@ export async function deployStacks(stacks: readonly PlanOptions[], listsConnecti
     ofCrashed = await connectionsOfCrashed(copy, ownersOfServices(stacks));
   };
 
-  const changes = await tryDeployment(stacks.map((stack) => ({ ...stack, afterTrial })));
+  const changes = await tryDeployment({ ...settings, afterTrial }, stacks);
   return { ...contents, plans: changes.map(applyCopyRules), ofCrashed, nodeCount };
 }
 

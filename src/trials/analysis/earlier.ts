@@ -15,7 +15,8 @@ import { loadStack } from '../../stack/compose/load';
 import { exportStack, stackText } from '../../stack/export/export-stack';
 import type { EarlierSide } from '../judge/facts';
 import { isBrokenConnection } from '../plan/connection-problem';
-import type { Plan, PlanOptions } from '../plan/plan';
+import type { StackInput } from '../plan/inputs';
+import type { Plan } from '../plan/plan';
 
 /** One state of a stack. Only a commit's side has a plan. */
 export interface Side {
@@ -24,7 +25,7 @@ export interface Side {
   readonly plan?: Plan | undefined;
 }
 
-type StackFiles = Pick<PlanOptions, 'loaded' | 'stack'>;
+type StackFiles = Pick<StackInput, 'loaded' | 'stack'>;
 
 /** Pairs a stack's problems with those of its running services. Returns undefined if none of them runs. */
 export function compareWithSwarm(after: Side, files: StackFiles, cluster: ClusterView): EarlierSide | undefined {

@@ -17,7 +17,8 @@ import { withBigints } from '../../stack/yaml/values';
 import { findOwnMounts } from '../complete/fitting/fitting-cluster';
 import { traefikServicesOf } from '../complete/repository/traefik-services';
 import { mountedFiles } from '../copy/mounted-files';
-import type { PlanOptions } from '../plan/plan';
+import type { StackContext } from '../plan/context';
+import type { StackInput, TrialSettings } from '../plan/inputs';
 
 /** The facts that come from the stack files alone, so they are quick to read for a whole repository. */
 export interface Outline {
@@ -101,16 +102,16 @@ export function readOutline(named: NamedStack, images?: string, files: unknown =
   };
 }
 
-export async function readFootprints(stacks: readonly PlanOptions[]): Promise<Footprint[]> {
+export async function readFootprints(settings: TrialSettings, stacks: readonly StackInput[]): Promise<Footprint[]> {
   const services = stacks.flatMap(({ loaded }) => Object.values(loaded.config.services));
   const addresses = services.reduce((sum, { deploy }) => sum + 1 + (deploy?.replicas ?? 1), 0);
   const needed = new Set(stacks.flatMap((stack) => sharedObjects(stack, 'needs')));
 
-  const mayLackAddresses = (stack: PlanOptions) =>
+  const mayLackAddresses = (stack: StackInput) =>
     listSharedObjects(stack, 'creates')
       .filter(({ section, name }) => section === 'networks' && needed.has(`networks ${name}`))
       .some(({ key }) => addresses > countSureAddresses(stack.loaded.config.networks[key]));
-  return Promise.all(stacks.map((stack) => readFootprint(stack, mayLackAddresses(stack))));
+  return Promise.all(stacks.map((stack) => readFootprint({ ...settings, ...stack }, mayLackAddresses(stack))));
 }
 
 const ipv4Prefix = /^[\d.]+\/(\d+)$/;
@@ -122,7 +123,7 @@ function countSureAddresses(network: ComposeConfig['networks'][string] | undefin
   return spareBits < 0 ? 0 : roomOfNetwork * 2 ** spareBits;
 }
 
-async function readFootprint(options: PlanOptions, mayLackAddresses: boolean): Promise<Footprint> {
+async function readFootprint(options: StackContext, mayLackAddresses: boolean): Promise<Footprint> {
   const { stack, images } = options;
   const { text, files } = await readInputs(options);
   const outline = readOutline(options, images, files);
@@ -180,7 +181,7 @@ function mayMatchAnyHost(rule: string): boolean {
   return 'step' in parsed || !needsHost(parsed.condition);
 }
 
-async function readInputs(options: PlanOptions) {
+async function readInputs(options: StackContext) {
   const { stack, loaded, read, disk, env, examples, missing, imageRecords, desktopServices } = options;
   const { config, refusal, sources } = loaded;
   const files = [...Object.values(config.configs), ...Object.values(config.secrets)].flatMap(({ file }) => file ?? []);

@@ -57,8 +57,8 @@ it.each<[string, boolean, string, string]>([
   ['a proxy that reads labels', true, one('web'), 'services: {proxy: {image: lucaslorentz/caddy-docker-proxy}}'],
 ])('a stack depends on another with %s: %s', async (_, depends, ...texts) => {
   const read = async () => new Uint8Array();
-  const stacks = texts.map((text, index) => ({ stack: `s${index}`, loaded: loadTexts(text), read, host: nodeTimers }));
-  const [own] = findInfluences(await readFootprints(stacks)).values();
+  const stacks = texts.map((text, index) => ({ stack: `s${index}`, loaded: loadTexts(text), read }));
+  const [own] = findInfluences(await readFootprints({ host: nodeTimers }, stacks)).values();
 
   expect(own?.map(({ stack }) => stack)).toEqual(depends ? ['s0', 's1'] : ['s0']);
 });

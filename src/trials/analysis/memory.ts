@@ -5,7 +5,7 @@ import { stackLabel } from '../../stack/convert/namespace';
 import { fingerprint } from '../../stack/snapshot/fingerprint';
 import type { SourceDocument } from '../../stack/yaml/source';
 import type { AssumptionKind } from '../complete/fitting/assumption';
-import type { PlanOptions } from '../plan/plan';
+import type { StackInput, TrialSettings } from '../plan/inputs';
 import type { Deployment } from './deploy';
 import { deployStacks } from './deploy';
 import type { Footprint } from './footprint';
@@ -41,13 +41,13 @@ export class TrialMemory {
   }
 
   /** Works as `deployStacks` does when it lists connections. `swarm` is the key of the stacks' round. */
-  deploy(stacks: readonly PlanOptions[], swarm?: string): Promise<Deployment> {
+  deploy(settings: TrialSettings, stacks: readonly StackInput[], swarm?: string): Promise<Deployment> {
     const memory = this.#swarms.get(swarm) ?? new SwarmMemory();
     this.#swarms.delete(swarm);
     this.#swarms.set(swarm, memory);
     for (const old of [...this.#swarms.keys()].slice(0, -maxSwarms)) this.#swarms.delete(old);
 
-    return memory.deploy(stacks);
+    return memory.deploy(settings, stacks);
   }
 }
 
@@ -61,27 +61,26 @@ class SwarmMemory {
     return this.#results.size;
   }
 
-  async deploy(stacks: readonly PlanOptions[]): Promise<Deployment> {
+  async deploy(settings: TrialSettings, stacks: readonly StackInput[]): Promise<Deployment> {
     this.documents = stacks.flatMap(({ loaded }) =>
       loaded.sources.map(({ document }) => [document.text, document] as const),
     );
 
-    const [shared] = stacks;
-    const needsWholeCopy = shared?.cluster || shared?.earlier || shared?.afterTrial || shared?.onOutput;
-    if (!shared || needsWholeCopy) return deployStacks(stacks, true);
+    const needsWholeCopy = settings.cluster || settings.earlier || settings.afterTrial || settings.onOutput;
+    if (stacks.length === 0 || needsWholeCopy) return deployStacks(settings, stacks, true);
 
-    const footprints = await readFootprints(stacks);
+    const footprints = await readFootprints(settings, stacks);
     const influences = findInfluences(footprints);
-    const keys = makeKeys(stacks, influences);
+    const keys = makeKeys(settings, stacks, influences);
     const key = JSON.stringify([keys, stacks.map(({ assumptions, isNeighbour }) => [assumptions, isNeighbour])]);
     if (this.#last?.key === key) return this.#last.deployment;
 
     // A neighbour has no plan, so such a trial can only be remembered as a whole.
     const isDivisible = stacks.every(({ isNeighbour }) => !isNeighbour);
     const known = keys.map((own) => this.#results.get(own));
-    const inParts = isDivisible ? await deployChanged(stacks, influences, known) : undefined;
-    const deployment = inParts ?? (await deployStacks(stacks, true));
-    if (shared.signal?.aborted) return deployment;
+    const inParts = isDivisible ? await deployChanged(settings, stacks, influences, known) : undefined;
+    const deployment = inParts ?? (await deployStacks(settings, stacks, true));
+    if (settings.signal?.aborted) return deployment;
 
     this.#last = { key, deployment };
     if (isDivisible) this.#remember(keys, deployment);
@@ -102,21 +101,20 @@ class SwarmMemory {
 type Influences = ReadonlyMap<Footprint, readonly Footprint[]>;
 
 /** Returns for each stack a key that changes with everything that its result depends on. */
-function makeKeys(stacks: readonly PlanOptions[], influences: Influences): string[] {
-  const { images, profile, seed, showValues, resolveImage, translations } = stacks[0] ?? {};
+function makeKeys(settings: TrialSettings, stacks: readonly StackInput[], influences: Influences): string[] {
+  const { images, profile, seed, showValues, resolveImage, translations } = settings;
   // Any stack may run an image that another one builds.
   const built = stacks.flatMap(({ imageRecords = [] }) => imageRecords);
-  const settings = hashOf(JSON.stringify([images, built, profile, seed, showValues, resolveImage, translations]));
+  const common = hashOf(JSON.stringify([images, built, profile, seed, showValues, resolveImage, translations]));
   const hashes = new Map([...influences.keys()].map((own) => [own, hashOf(own.text)]));
 
-  return [...influences].map(([own, all]) =>
-    hashOf([settings, own.stack, ...all.map((one) => hashes.get(one))].join()),
-  );
+  return [...influences].map(([own, all]) => hashOf([common, own.stack, ...all.map((one) => hashes.get(one))].join()));
 }
 
 /** Tries the stacks without a known result. Returns undefined if the known results are from another swarm. */
 async function deployChanged(
-  stacks: readonly PlanOptions[],
+  settings: TrialSettings,
+  stacks: readonly StackInput[],
   influences: Influences,
   known: readonly (Remembered | undefined)[],
 ): Promise<Deployment | undefined> {
@@ -130,6 +128,7 @@ async function deployChanged(
 
   const kept = footprints.map((own, index) => (tried.has(own) ? undefined : known[index]));
   const fresh = await deployStacks(
+    settings,
     stacks.map((stack, index) => ({ ...stack, isSkipped: kept[index] !== undefined })),
     true,
   );

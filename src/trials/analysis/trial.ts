@@ -6,7 +6,7 @@ import type { UnreadStack } from '../complete/repository/complete-stacks';
 import { findProfile } from '../copy/machines';
 import type { EarlierSide } from '../judge/facts';
 import { findConnectionProblems } from '../plan/connection-problem';
-import type { Plan, PlanOptions } from '../plan/plan';
+import type { Plan } from '../plan/plan';
 import { unreadInputDoubts } from '../run/change/unread-inputs';
 import type { AnalysedStack, AnalysisRequest, CompletedStack, TrialResult } from './analysis';
 import type { Completion, RequestWithTrial } from './complete';
@@ -106,23 +106,20 @@ export async function tryCompleted(
 }
 
 async function deploy(stacks: readonly CompletedStack[], { key }: Round, request: RequestWithTrial) {
-  const { askRegistries, onProgress, afterTrial, memory, ...settings } = request.trial;
+  const { askRegistries, onProgress, memory, listsConnections, ...settings } = request.trial;
   const options = {
     ...settings,
     ...(await askRegistries?.(stacks, request.cluster)),
     cluster: request.cluster,
     images: request.imagesFile?.text,
     profile: findKnownProfile(request),
+    onDeploy: (stack: string) => onProgress?.(stack, stacks.findIndex((one) => one.stack === stack) + 1, stacks.length),
   };
 
-  const all: PlanOptions[] = stacks.map((stack, index) => ({
-    ...options,
-    ...stack,
-    afterTrial,
-    onDeploy: () => onProgress?.(stack.stack, index + 1, stacks.length),
-  }));
-
-  return { options, ...(await (memory?.deploy(all, key) ?? deployStacks(all, settings.listsConnections))) };
+  return {
+    options,
+    ...(await (memory?.deploy(options, stacks, key) ?? deployStacks(options, stacks, listsConnections))),
+  };
 }
 
 /** A missing file isn't a problem if the user has asked for an example, or if a checkout is meant to lack it. */

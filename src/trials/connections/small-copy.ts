@@ -2,22 +2,45 @@
 import type { Config, Secret, Service, ServiceSpec } from '../../api';
 import { attachmentsOf, isJob } from '../../observation/observation';
 import { replicasOf } from '../../observation/slots';
-import { copyCluster } from '../copy/copy-cluster';
+import type { ClusterView } from '../../stack/checks';
+import { loweredApiOf } from '../copy/api-limit';
+import { findBoundFolders, findProfile } from '../copy/machines';
 import type { TrialCluster } from '../copy/trial-cluster';
+import type { CopySettings } from '../copy/with-copy';
+import { withCopy } from '../copy/with-copy';
 import type { OriginalSwarm } from './original';
 import { hasOtherAliases } from './original';
 
 /** A simulated node gets slow with many volumes, so a large copy has more workers. */
 const servicesPerWorker = 40;
 
+/** Asks a copy of some of a swarm's services. The copy of a simulated swarm is exact, and has them all. */
+export function withSmallCopy<Answer>(
+  { host, profile, state }: CopySettings,
+  swarm: OriginalSwarm,
+  services: readonly Service[],
+  ask: (trial: TrialCluster) => Promise<Answer>,
+): Promise<Answer> {
+  const cluster = state ? undefined : reduceSwarm(swarm, services);
+  const machines = machinesFor(swarm.cluster, services);
+
+  return withCopy({ host, profile, state, cluster, machines, limitsWork: true, startTimeout: 0 }, async ({ trial }) => {
+    if (!state) await startServices(trial, swarm, services);
+    return ask(trial);
+  });
+}
+
 /** Returns the copy's machines: a manager and workers, because only a node's role changes what a proxy can see. */
-export function machinesFor(services: readonly Service[]) {
-  const mounts = services.flatMap(({ Spec }) => Spec.TaskTemplate.ContainerSpec!.Mounts ?? []);
-  const folders = [...new Set(mounts.flatMap(({ Type, Source }) => (Type === 'bind' && Source) || []))];
-  return Array.from({ length: 1 + Math.ceil(services.length / servicesPerWorker) }, (_, index) => ({
-    name: `swarm-${index + 1}`,
-    folders,
-  }));
+function machinesFor(cluster: ClusterView, services: readonly Service[]) {
+  const folders = [...new Set(findBoundFolders(services.map(({ Spec }) => Spec)))];
+  const count = 1 + Math.ceil(services.length / servicesPerWorker);
+  const nodes = Array.from({ length: count }, (_, index) => ({ name: `swarm-${index + 1}`, folders }));
+  return {
+    nodes,
+    swarmProfile: findProfile(cluster),
+    minApiVersion: loweredApiOf(cluster),
+    managerImages: cluster.images,
+  };
 }
 
 /**
@@ -75,13 +98,8 @@ function earlierSettings(spec: ServiceSpec, { PreviousSpec }: Service): ServiceS
 /** The number of copied services that surely fit into a subnet of the default size. */
 const servicesPerSubnet = 50;
 
-export async function copyServices(
-  trial: TrialCluster,
-  swarm: OriginalSwarm,
-  services: readonly Service[],
-): Promise<void> {
+function reduceSwarm(swarm: OriginalSwarm, services: readonly Service[]): ClusterView {
   const containers = services.map(({ Spec }) => Spec.TaskTemplate.ContainerSpec!);
-  for (const { Image = '' } of containers) trial.provideImage(Image);
   const used = Map.groupBy(services.flatMap(attachmentsOf), ({ Target }) => Target);
   const networks = swarm.cluster.networks?.filter(({ Id, Name }) => used.has(Id) || used.has(Name));
   const publishers = services.filter(({ Endpoint }) => Endpoint?.Ports?.length);
@@ -90,8 +108,7 @@ export async function copyServices(
   const crowded = [...(networks ?? []).filter(({ Id }) => (used.get(Id)?.length ?? 0) > servicesPerSubnet), ...ingress];
   const secrets = new Set(containers.flatMap(({ Secrets }) => Secrets?.map(({ SecretName }) => SecretName) ?? []));
   const configs = new Set(containers.flatMap(({ Configs }) => Configs?.map(({ ConfigName }) => ConfigName) ?? []));
-  const renamed = new Set(services.filter(hasOtherAliases));
-  await copyCluster(trial, {
+  return {
     // The copy chooses its own subnets, so that none is full or overlaps.
     networks: [...(networks ?? []), ...ingress].map((network) => {
       const Config = crowded.includes(network) ? [{ Subnet: `10.${255 - crowded.indexOf(network)}.0.0/19` }] : [];
@@ -105,7 +122,7 @@ export async function copyServices(
         swarm,
         service,
         index,
-        renamed.has(service) ? PreviousSpec!.TaskTemplate.Networks : undefined,
+        hasOtherAliases(service) ? PreviousSpec!.TaskTemplate.Networks : undefined,
       );
       return {
         ID,
@@ -117,10 +134,16 @@ export async function copyServices(
         Endpoint: { Spec: {} },
       };
     }),
-  });
+  };
+}
+
+async function startServices(trial: TrialCluster, swarm: OriginalSwarm, services: readonly Service[]): Promise<void> {
+  for (const { Spec } of services) trial.provideImage(Spec.TaskTemplate.ContainerSpec?.Image ?? '');
   await trial.pass(startTime);
+
   // Replay the last change of aliases, because engines before 29 keep the old aliases (DISC-54).
-  const names = new Map(networks?.map(({ Id, Name }) => [Id, Name]));
+  const renamed = services.filter(hasOtherAliases);
+  const names = new Map(swarm.cluster.networks?.map(({ Id, Name }) => [Id, Name]));
   for (const service of renamed) {
     const { ID, Version, Spec } = await trial.client.services.inspect(service.Spec.Name);
     const Networks = attachmentsOf(service).map((own) => ({ ...own, Target: names.get(own.Target ?? '') }));
@@ -129,7 +152,7 @@ export async function copyServices(
       TaskTemplate: { ...Spec.TaskTemplate, Networks },
     });
   }
-  if (renamed.size > 0) await trial.pass(2 * startTime);
+  if (renamed.length > 0) await trial.pass(2 * startTime);
 }
 
 /** The time for a copied service to start, or to show that it fails, in virtual milliseconds. */

@@ -1,13 +1,11 @@
 // Tries a running swarm's connections on a small copy, which holds only the services that they need.
 
-import type { ProfileName, Service } from '../../api';
+import type { Service } from '../../api';
 import { say } from '../../formats/message';
 import { filePlacesIn, inCommand } from '../../formats/place';
-import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { ClusterView } from '../../stack/checks';
-import { loweredApiOf } from '../copy/api-limit';
-import { findProfile } from '../copy/machines';
-import { TrialCluster } from '../copy/trial-cluster';
+import type { TrialCluster } from '../copy/trial-cluster';
+import type { CopySettings } from '../copy/with-copy';
 import type { Declared } from './collect';
 import { connectionsInSpec } from './collect';
 import type { TriedConnection } from './connection';
@@ -18,24 +16,19 @@ import { failedContainer, tasksInCopy } from './crashes';
 import { maxCopiedServices, OriginalSwarm } from './original';
 import { notChecked } from './outcomes';
 import { withOutdatedTasks } from './outdated-tasks';
-import { copyServices, machinesFor, startTime } from './small-copy';
+import { startTime, withSmallCopy } from './small-copy';
 import { tryConnection } from './try';
 import type { ServiceScope } from './try-all';
 import { inStack, tryAll, whenListening, withOutcome } from './try-all';
 
-export interface CopyTrialOptions {
+export interface CopyTrialOptions extends CopySettings {
   /** The swarm's nodes, services, tasks and networks. Without the configs' contents, the proxies aren't checked. */
   readonly cluster: ClusterView;
   readonly stack?: string | undefined;
   /** Selects further services outside `stack`. */
   readonly alsoTries?: (service: Service) => boolean;
-  readonly host: HostTimers;
-  readonly profile?: ProfileName | undefined;
-  /** A simulated swarm's state from `client.lab.state()`, which makes the copy exact. */
-  readonly state?: readonly string[] | undefined;
   /** The most services to copy. */
   readonly maxServices?: number;
-  readonly signal?: AbortSignal | undefined;
 }
 
 /** Returns the results of a swarm's or a stack's connections. It makes no copy if there is nothing to try. */
@@ -51,7 +44,7 @@ export async function tryOnCopy(options: CopyTrialOptions): Promise<TriedConnect
 }
 
 async function tryServices(swarm: OriginalSwarm, scope: ServiceScope, options: CopyTrialOptions) {
-  const { host, profile, state, signal, maxServices = maxCopiedServices } = options;
+  const { state, signal, maxServices = maxCopiedServices } = options;
   const declared = new Map(swarm.services.filter(scope).map((own) => [own, connectionsInSpec(own, swarm.names)]));
   const { clients, copied } = swarm.select(declared, maxServices);
   const tooMany = notChecked(
@@ -60,26 +53,10 @@ async function tryServices(swarm: OriginalSwarm, scope: ServiceScope, options: C
       maxServices,
     ),
   );
-  let tried: TriedConnection[] = [];
-  if (clients.size > 0) {
-    const minApiVersion = loweredApiOf(swarm.cluster);
-    const trial = await TrialCluster.open({
-      host,
-      profile,
-      swarmProfile: findProfile(swarm.cluster),
-      minApiVersion,
-      state,
-      nodes: machinesFor(copied),
-      managerImages: swarm.cluster.images,
-    });
-    try {
-      trial.limitWork();
-      if (!state) await copyServices(trial, swarm, copied);
-      tried = await tryDespiteCrashes(trial, copied, clients, signal, (name) => ({ nodes: swarm.nodesOf(name) }));
-    } finally {
-      await trial.close();
-    }
-  }
+  const hintsOf: ServiceHints = (name) => ({ nodes: swarm.nodesOf(name) });
+  const ask = (trial: TrialCluster) => tryDespiteCrashes(trial, copied, clients, signal, hintsOf);
+  const tried = clients.size > 0 ? await withSmallCopy(options, swarm, copied, ask) : [];
+
   const found = new Map(tried.filter(({ service }) => clients.has(service)).map((own) => [connectionKey(own), own]));
   for (const [{ Spec }, connections] of declared) {
     const missed = clients.has(Spec.Name)

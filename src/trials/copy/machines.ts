@@ -1,4 +1,4 @@
-import type { Node, ProfileName } from '../../api';
+import type { Node, ProfileName, ServiceSpec } from '../../api';
 import { architectureOf, profileFor } from '../../api';
 import { byID } from '../../observation/observation';
 import type { NodeConfig } from '../../simulation/engine/config';
@@ -87,6 +87,11 @@ export function machinesOf(
       }),
   };
 }
+
+export const findBoundFolders = (specs: readonly ServiceSpec[]): string[] =>
+  specs
+    .flatMap(({ TaskTemplate }) => TaskTemplate.ContainerSpec?.Mounts ?? [])
+    .flatMap(({ Type = 'bind', Source }) => (Type === 'bind' && Source) || []);
 
 /** Returns the address at which other nodes reach a node. Leaders often report only 0.0.0.0 for themselves. */
 const addressOf = ({ Status, ManagerStatus }: Node): string | undefined =>

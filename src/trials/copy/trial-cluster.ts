@@ -277,6 +277,10 @@ export class TrialCluster {
   close(): Promise<void> {
     return this.#simulation.close();
   }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
 }
 
 /** Replaces the seed in a saved state's header or first record. Other lines are returned unchanged. */

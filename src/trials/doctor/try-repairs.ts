@@ -11,11 +11,10 @@ import { runsNowhere } from '../../rules/placement/runs-nowhere';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { ClusterView } from '../../stack/checks';
 import { editedSpec } from '../../stack/fixes/spec-steps';
-import { copyCluster } from '../copy/copy-cluster';
-import { findProfile, machinesOf } from '../copy/machines';
 import { settle } from '../copy/settled';
 import { statesOf } from '../copy/sick-services';
-import { TrialCluster } from '../copy/trial-cluster';
+import type { TrialCluster } from '../copy/trial-cluster';
+import { withCopy } from '../copy/with-copy';
 import { withRivals } from './repair-scope';
 
 export interface RepairOptions {
@@ -81,30 +80,21 @@ async function tryRepair({ steps }: Fix<TaskStep>, { cluster, host, signal }: Re
   if (!service || !cluster.nodes || !cluster.tasks) return 'untried';
 
   // Only a rejected task shows that a node lacks a folder, and the copy keeps that as a precedent.
-  const folders = containersOf([service])
-    .flatMap(({ Mounts = [] }) => Mounts)
-    .flatMap(({ Type, Source }) => (Type === 'bind' && Source) || []);
-  const trial = await TrialCluster.open({ host, profile: findProfile(cluster), ...machinesOf(cluster, { folders }) });
-  try {
-    await copyCluster(trial, withRivalsOnly(cluster, service));
+  const source = { host, cluster, specs: specsOf(service), focus: () => withRivalsOnly(cluster, service) };
+  return withCopy(source, async ({ trial }) => {
     for (const step of steps) await makeStep(trial, step);
-    return await verdictOn(trial, service, signal);
-  } finally {
-    await trial.close();
-  }
+    return verdictOn(trial, service, signal);
+  });
 }
 
-const containersOf = (services: readonly Service[]) =>
-  services.flatMap(({ Spec, PreviousSpec }) =>
-    [Spec, PreviousSpec].flatMap((spec) => spec?.TaskTemplate.ContainerSpec ?? []),
-  );
+const specsOf = ({ Spec, PreviousSpec }: Service) => (PreviousSpec ? [Spec, PreviousSpec] : [Spec]);
 
 /** Reduces a swarm to one service and those that compete with it for room. Secrets and configs need only their names. */
 function withRivalsOnly(cluster: RepairOptions['cluster'], service: Service): ClusterView {
   const services = withRivals(cluster.services ?? [], service.Spec.Name);
   const ids = new Set(services.map(({ ID }) => ID));
 
-  const containers = containersOf(services);
+  const containers = services.flatMap(specsOf).flatMap(({ TaskTemplate }) => TaskTemplate.ContainerSpec ?? []);
   const secrets = new Set(containers.flatMap(({ Secrets = [] }) => Secrets.map(({ SecretName }) => SecretName)));
   const configs = new Set(containers.flatMap(({ Configs = [] }) => Configs.map(({ ConfigName }) => ConfigName)));
 
@@ -123,13 +113,10 @@ async function makeStep(trial: TrialCluster, step: TaskStep): Promise<void> {
   const { service } = step;
   const { services, nodes } = trial.client;
   const edit = step.kind === 'update' ? step.edit : {};
-  const { Spec, PreviousSpec } = await services.inspect(service);
-  for (const image of [
-    edit.image,
-    Spec.TaskTemplate.ContainerSpec?.Image,
-    PreviousSpec?.TaskTemplate.ContainerSpec?.Image,
-  ])
-    if (image) trial.provideImage(image);
+  const before = await services.inspect(service);
+  const { Spec } = before;
+  const images = specsOf(before).map(({ TaskTemplate }) => TaskTemplate.ContainerSpec?.Image);
+  for (const image of [edit.image, ...images]) if (image) trial.provideImage(image);
 
   // The copy can't judge the user's program. And a restart is advised for the time after the cause has been removed.
   trial.changePrecedents(service, (known) => [

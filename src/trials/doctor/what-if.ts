@@ -16,7 +16,8 @@ import { tryAll, whenListening } from '../connections/try-all';
 import type { SwarmCopyOptions } from '../copy/copy-swarm';
 import { copySwarm } from '../copy/copy-swarm';
 import { statesOf } from '../copy/sick-services';
-import { TrialCluster } from '../copy/trial-cluster';
+import type { TrialCluster } from '../copy/trial-cluster';
+import { withCopy } from '../copy/with-copy';
 import { outagesOf } from '../plan/outages';
 import { tryChange } from '../run/change/try-change';
 import { stackServiceFilter } from './report';
@@ -50,8 +51,6 @@ export interface WhatIf {
 }
 
 export interface WhatIfOptions extends SwarmCopyOptions {
-  /** The state of a simulated swarm, which is used instead of copying the swarm. */
-  readonly state?: readonly string[] | undefined;
   readonly stack?: string | undefined;
   readonly progress?: ((step: Message) => void) | undefined;
 }
@@ -61,16 +60,13 @@ export async function whatIf({ state, stack, progress, ...options }: WhatIfOptio
   const { cluster, host, signal } = options;
   progress?.(say('Copying the swarm'));
   const { lines, doubts } = state ? { lines: state, doubts: [] } : await copySwarm(options);
-  const onCopy = async <T>(ask: (trial: TrialCluster) => Promise<T>): Promise<T> => {
-    const trial = await TrialCluster.open({ host, state: lines });
-    return ask(trial).finally(() => trial.close());
-  };
+  const source = { host, state: lines };
 
   // Try all services, because one of the stack may need one of another stack. Only the report is limited to the stack.
   const selected = cluster.services?.filter(stackServiceFilter(stack) ?? (() => true)) ?? [];
   const names = new Set(selected.map(({ Spec }) => Spec.Name));
   const isShown = ({ service }: { readonly service: string }) => names.has(service);
-  const { copied, connections } = await onCopy(async (trial) => ({
+  const { copied, connections } = await withCopy(source, async ({ trial }) => ({
     copied: new Set(trial.all('task').flatMap(({ ID, Status }) => (Status.State === 'running' ? ID : []))),
     connections: await tryAll(await whenListening(trial), () => true),
   }));
@@ -94,7 +90,10 @@ export async function whatIf({ state, stack, progress, ...options }: WhatIfOptio
     const tried = movable.filter(({ stopped }) => stopped.every(({ ID }) => copied.has(ID)));
     uncopied.push(...movable.filter((one) => !tried.includes(one) && names.has(one.name)).map(({ name }) => name));
 
-    const moves = tried.length > 0 ? await onCopy((trial) => powerOff(trial, node, tried, options, !state)) : undefined;
+    const moves =
+      tried.length > 0
+        ? await withCopy(source, ({ trial }) => powerOff(trial, node, tried, options, !state))
+        : undefined;
     const fixed = hit.filter((one) => !movable.includes(one) && one.kept.length === 0).map(downWithNode);
     const { down, clients } = withClients([...fixed, ...(moves?.down ?? [])], connections);
     losses.push({

@@ -20,7 +20,7 @@ import type { Prerequisites } from '../../stack/releases/order';
 import { findPrerequisites, inWritingOrder, withServiceOrder } from '../../stack/releases/order';
 import { readState } from '../../stack/releases/state';
 import type { TrialCluster } from '../copy/trial-cluster';
-import type { PlanOptions } from './plan';
+import type { StackContext } from './context';
 import type { MadeChange } from './services';
 
 /** Waits until the services have settled. `sent` has the specs that were written since the last wait. */
@@ -29,7 +29,7 @@ export type AwaitServices = (names: readonly string[], sent: ReadonlyMap<string,
 /** Deploys the stack in the trial. `staying` names the services whose specs already match the files. */
 export async function deploy(
   trial: TrialCluster,
-  options: PlanOptions,
+  options: StackContext,
   staying: ReadonlySet<string>,
   awaitServices?: AwaitServices,
 ): Promise<MadeChange> {
@@ -109,7 +109,7 @@ export async function deploy(
  * `swarmscope deploy` has an order that works. Docker's is random, so the trial takes the worst: the service that takes
  * over a port goes first, while the port is still in use.
  */
-function orderServices(options: PlanOptions): { config: ComposeConfig; prerequisites?: Prerequisites } {
+function orderServices(options: StackContext): { config: ComposeConfig; prerequisites?: Prerequisites } {
   const { stack, cluster = {}, isOwnDeployment } = options;
   const { config } = options.loaded;
   if (isOwnDeployment) {
@@ -129,7 +129,7 @@ function orderServices(options: PlanOptions): { config: ComposeConfig; prerequis
  */
 async function resolve(
   trial: TrialCluster,
-  options: PlanOptions,
+  options: StackContext,
   given: ServiceSpec,
   service?: Service,
 ): Promise<ServiceSpec> {
@@ -168,7 +168,7 @@ async function resolve(
 const runsArm = /^(?:arm|aarch64)/;
 
 /** Returns the platforms that the images file records. They decide nothing on nodes that are only invented. */
-function findRecordedPlatforms(image: string, { images, cluster, isPresumedWorking }: PlanOptions) {
+function findRecordedPlatforms(image: string, { images, cluster, isPresumedWorking }: StackContext) {
   if (!cluster || isPresumedWorking) return [];
 
   const { described, records = [] } = imageFacts(image, images).definition ?? {};

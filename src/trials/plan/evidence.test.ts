@@ -14,9 +14,8 @@ import { judge } from '../judge/judge';
 import { side } from '../judge/testing/problems';
 import { planText } from '../report/plan-text';
 import { headlineOf, planMarkdown } from '../report/testing/drawn';
-import type { ListedPlan } from '../report/testing/planned';
+import type { ListedPlan, PlanOptions } from '../report/testing/planned';
 import { objectionsTo, planStack, withLists } from '../report/testing/planned';
-import type { PlanOptions } from './plan';
 import { hasChanges, joinPlan, planSucceeds } from './verdict';
 
 const isCertain = (plan: ListedPlan) => objectionsTo(plan).length === 0;

@@ -3,7 +3,7 @@ import type { ContainerSpec, NetworkResource, Service, Task, TaskSpec } from '..
 import { english } from '../../formats/message';
 import { provenSettings } from '../../stack/change/changed-service';
 import { loadStack } from '../../stack/compose/load';
-import { guessFor, isSameGuess } from './guesses';
+import { guessFor } from './guesses';
 import type { Failure } from './outcome';
 
 const loaded = loadStack({ files: [{ name: 's.yml', text: 'services: {db: {image: db}}' }], folder: '/', env: {} });
@@ -148,10 +148,4 @@ describe("deciding whether a simulated health check's failure is certain", () =>
     const spec = of({ ...container, ...(test && { Healthcheck: { Test: ['CMD-SHELL', test] } }) });
     expect(guess({ reason: 'unhealthy', ...end }, spec)).toMatch(isGap ? /^healthy health-check: / : /^sure/);
   });
-});
-
-it('isSameGuess treats guesses as equal only if their service, kind and waived setting match', () => {
-  const first = { service: 'a', kind: 'starts', waives: 'Ulimits' } as const;
-  const others = [{}, { service: 'b' }, { kind: 'runs' }, { waives: 'Sysctls' }] as const;
-  expect(others.map((other) => isSameGuess(first, { ...first, ...other }))).toEqual([true, false, false, false]);
 });

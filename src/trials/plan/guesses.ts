@@ -4,7 +4,6 @@ import type { ContainerSpec } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { isAtOrBelow } from '../../formats/paths';
-import type { Problem } from '../../problems/problem';
 import type { Cause } from '../../rules/cause';
 import { missingProgram } from '../../rules/images/missing-program';
 import { neededName } from '../../rules/names/name';
@@ -13,7 +12,6 @@ import { untriedHealthCheck } from '../../rules/unchecked/health-check';
 import { unsimulatedProgram } from '../../rules/unchecked/program';
 import { restsOnExample } from '../../rules/unchecked/stand-in';
 import { imageFacts } from '../../simulation/daemon/images/facts';
-import type { NodeSetting } from '../../simulation/swarm/precedent';
 import type { Evidence, TrialService } from '../../stack/change/changed-service';
 import { uncertainSettings } from '../../stack/change/fields';
 import { shortName } from '../../stack/convert/namespace';
@@ -22,28 +20,14 @@ import { unknownHost } from '../complete/fitting/neighbours';
 import { coversPath } from '../complete/repository/executables';
 import { findInventionBehind } from '../copy/blame/blame';
 import { unlistedProgram, unseenFileBehind } from '../copy/blame/task';
+import type { Guess } from '../copy/guess';
+import { keyOfGuess } from '../copy/guess';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { ChangeContext } from './context';
 import { inventionsOf } from './inventions/inventions';
 import { findNodeBehind } from './inventions/node-name';
 import { unknownRefuser } from './inventions/refused-peer';
 import type { Failure } from './outcome';
-
-/**
- * An assumption that lets a service's simulated tasks get past a failure. `doubt` is absent if a running task proves
- * the assumption, or the plan already lists it.
- */
-export interface Guess {
-  readonly service: string;
-  /** The outcome that the copy should force for the service's tasks. */
-  readonly kind: 'starts' | 'healthy' | 'runs';
-  readonly waives?: NodeSetting;
-  readonly doubt?: Problem;
-  readonly warning?: Message;
-}
-
-export const isSameGuess = (a: Guess, b: Guess): boolean =>
-  a.service === b.service && a.kind === b.kind && a.waives === b.waives;
 
 type FailedService = Pick<TrialService, 'name' | 'image' | 'wanted'>;
 type End = NonNullable<Failure['end']>;
@@ -67,7 +51,7 @@ export function findNewGuess(
     guessFor(service, end, context, evidence) ??
     guessForPeer(trial, service.name, end) ??
     guessForNode(trial, service, end);
-  return guess && context.guesses?.some((known) => isSameGuess(known, guess)) ? undefined : guess;
+  return guess && context.guesses?.some((known) => keyOfGuess(known) === keyOfGuess(guess)) ? undefined : guess;
 }
 
 /** Returns the assumption that would avoid a failure, or undefined if the failure is certain. */

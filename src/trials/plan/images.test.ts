@@ -6,9 +6,9 @@ import { OwnImages } from '../../stack/images/own-images';
 import { memoryDisk } from '../../stack/project/testing/memory-disk';
 import { readSnapshot } from '../../stack/snapshot/read-swarm';
 import { openSwarm } from '../connections/testing/stacks';
+import type { PlanOptions } from '../report/testing/planned';
 import { planStack } from '../report/testing/planned';
 import { stackOptions, swarmAfter } from '../run/change/testing/swarm';
-import type { PlanOptions } from './plan';
 
 /** Plans a stack beside the files of its repository. */
 async function planBeside(files: Readonly<Record<string, string>>, services: object, more: Partial<PlanOptions> = {}) {

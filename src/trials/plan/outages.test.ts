@@ -117,9 +117,10 @@ describe('the shapes of an update', () => {
   });
 
   it('the update planner gives the figure of the plan', async () => {
-    const { Spec } = cluster.services!.find((service) => service.Spec.Name === 'shop_checked')!;
+    const service = cluster.services!.find(({ Spec }) => Spec.Name === 'shop_checked')!;
+    const { Spec } = service;
     const spec = { ...Spec, TaskTemplate: { ...Spec.TaskTemplate, ForceUpdate: 1 } };
-    const { outage } = await tryUpdate({ cluster, service: Spec.Name, spec, host: nodeTimers });
+    const { outage } = await tryUpdate({ cluster, service, spec, host: nodeTimers });
 
     expect(outage && english(outage)).toBe('shop_checked is down for about 0 to 16 seconds.');
   });

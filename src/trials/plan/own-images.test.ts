@@ -90,8 +90,8 @@ describe('a simulated failure', () => {
 
 it("gives one stack's Dockerfiles to all stacks, unless the copy is exact", () => {
   const stacks = [stackOptions({}), { ...stackOptions({}, 'wiki'), imageRecords: [builtOn('nginx')] }];
-  const exact = stacks.map((stack) => ({ ...stack, state: [] }));
+  const { host } = stacks[0]!;
 
-  expect(withOwnImages(stacks)[0]?.images).toContain(image);
-  expect(withOwnImages(exact)).toEqual(exact);
+  expect(withOwnImages({ host }, stacks).images).toContain(image);
+  expect(withOwnImages({ host, state: [] }, stacks).images).toBeUndefined();
 });

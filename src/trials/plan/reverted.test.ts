@@ -7,10 +7,11 @@ import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
 import { compareStack } from '../../stack/compare/compare-stack';
 import { imageLabel } from '../../stack/convert/namespace';
 import { wantedSpec } from '../../stack/convert/wanted-spec';
+import type { PlanOptions } from '../report/testing/planned';
 import { planStack } from '../report/testing/planned';
 import { planWith } from '../report/testing/plans';
 import { stackOptions, swarmAfter } from '../run/change/testing/swarm';
-import type { Plan, PlanOptions } from './plan';
+import type { Plan } from './plan';
 
 const optionsOf = (web: object) => stackOptions({ web: { image: 'acme/web:1', ...web } });
 

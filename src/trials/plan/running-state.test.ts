@@ -2,11 +2,10 @@ import { expect, it } from 'vitest';
 import { english } from '../../formats/message';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import { client, postgres, traefik } from '../connections/testing/stacks';
-import type { ListedPlan } from '../report/testing/planned';
+import type { ListedPlan, PlanOptions } from '../report/testing/planned';
 import { planStack } from '../report/testing/planned';
 import { stackOptions, swarmAfter } from '../run/change/testing/swarm';
 import { outagesOf } from './outages';
-import type { PlanOptions } from './plan';
 import { listedIn } from './verdict';
 
 useShellLibrary();

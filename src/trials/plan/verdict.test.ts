@@ -10,9 +10,9 @@ import { readCluster } from '../../stack/snapshot/read-swarm';
 import { TrialCluster } from '../copy/trial-cluster';
 import { planText } from '../report/plan-text';
 import { planMarkdown } from '../report/testing/drawn';
+import type { PlanOptions } from '../report/testing/planned';
 import { planStack } from '../report/testing/planned';
 import { outagesOf } from './outages';
-import type { PlanOptions } from './plan';
 import { hasChanges, planSucceeds } from './verdict';
 
 const read = async () => new TextEncoder().encode('contents');

@@ -19,9 +19,9 @@ import { readPairs } from '../../stack/proxies/pairs';
 import type { Path } from '../../stack/yaml/values';
 import { isList, isMap } from '../../stack/yaml/values';
 import { declarationOf } from '../analysis/declaration';
-import type { PlanOptions } from '../plan/plan';
+import type { StackInput } from '../plan/inputs';
 
-type StackFiles = Pick<PlanOptions, 'stack' | 'loaded' | 'read'>;
+type StackFiles = Pick<StackInput, 'stack' | 'loaded' | 'read'>;
 
 export interface FileChange {
   /** A stack file's name as it was loaded, or the absolute path of another file. */

@@ -4,7 +4,7 @@ import { planForPage } from '../../../extension/analysis/model/plan';
 import type { EditorInputs } from '../../../extension/analysis/model/request';
 import { requestFor } from '../../../extension/analysis/model/request';
 import { toAbsolutePath } from '../../../stack/compose/paths';
-import type { PlanOptions } from '../../plan/plan';
+import type { PlanOptions } from '../../report/testing/planned';
 import { withLists } from '../../report/testing/planned';
 import { analyse } from '../analyse';
 import { listConnections } from '../connections';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Files } from '../../../simulation/unix/files';
 import { loadStack } from '../../../stack/compose/load';
 import { mountLimits } from '../../copy/mounted-files';
-import type { PlanOptions } from '../../plan/plan';
+import type { PlanOptions } from '../../report/testing/planned';
 import { unreadInputDoubts, withUsableDescriptions } from '../../run/change/unread-inputs';
 import { imageDefinitionOf } from './assumed-images';
 import { fittingCluster } from './fitting-cluster';

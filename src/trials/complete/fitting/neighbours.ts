@@ -41,7 +41,7 @@ const usualPorts = '80 443 1883 3000 3306 5432 5672 6379 8000 8080 9000 9092 920
 
 const nameOf = ({ host }: Neighbour): string => host.replaceAll('.', '-');
 
-export const neighbourCommand = (neighbour: Neighbour): string =>
+const neighbourCommand = (neighbour: Neighbour): string =>
   `docker service create --detach --name ${quoteIfNeeded(nameOf(neighbour))} --network ${quoteIfNeeded(`name=${neighbour.network},alias=${neighbour.host}`)} IMAGE`;
 
 export const neighbourAssumption = (neighbour: Neighbour): Assumption => ({

@@ -84,8 +84,8 @@ describe('a Traefik in a plain container', () => {
     const cluster = await readClusterForTrial(client);
     const connectionsOf = async (file: object) => {
       const loaded = loadStack({ files: [{ name: 'stack.yml', text: JSON.stringify(file) }], folder: '/', env: {} });
-      const [tried] = await tryStacks([
-        { stack: 'shop', loaded, cluster, host, read: () => Promise.reject(new Error('no files')) },
+      const [tried] = await tryStacks({ cluster, host }, [
+        { stack: 'shop', loaded, read: () => Promise.reject(new Error('no files')) },
       ]);
       return tried?.plan.compared?.connections.map(({ service, result }) => `${service} ${result}`);
     };

@@ -15,7 +15,7 @@ const read = () => Promise.reject(Object.assign(new Error('none'), { code: 'ENOE
 const run = (options: Partial<ChaosOptions> = {}, replicas = 3) => {
   const loaded = loadStack({ files: [{ name: 'shop.yml', text: text(replicas) }], folder: '/shop', env: {} });
   return tryChaos(
-    { stack: { name: 'shop', loaded, read }, host: nodeTimers },
+    { stack: { stack: 'shop', loaded, read }, host: nodeTimers },
     { seed: 1, lasts: 6 * 60_000, ...options },
   );
 };
@@ -42,7 +42,7 @@ describe('chaos runs, which inject random faults', () => {
         folder: '/a',
         env: {},
       });
-      const report = await tryChaos({ stack: { name: 'a', loaded, read }, host: nodeTimers }, { seed: 1, lasts });
+      const report = await tryChaos({ stack: { stack: 'a', loaded, read }, host: nodeTimers }, { seed: 1, lasts });
       expect(report.lasted).toBeCloseTo(lasts);
     },
   );
@@ -59,7 +59,7 @@ describe('chaos runs, which inject random faults', () => {
     });
     const hour = 3_600_000;
     const report = await tryChaos(
-      { stack: { name: 'a', loaded, read }, host: nodeTimers },
+      { stack: { stack: 'a', loaded, read }, host: nodeTimers },
       { seed: 1, lasts: 60_000, allow: { below: hour, down: hour, failed: 1 } },
     );
     expect(report.violations).toMatchObject([
@@ -77,7 +77,7 @@ describe('chaos runs, which inject random faults', () => {
       env: {},
     });
     const { faults, services } = await tryChaos(
-      { stack: { name: 'a', loaded, read }, host: nodeTimers },
+      { stack: { stack: 'a', loaded, read }, host: nodeTimers },
       { seed: 1, lasts: 120_000 },
     );
     const { at, until, fault } = faults.find(({ fault }) => fault.kind === 'node down')!;

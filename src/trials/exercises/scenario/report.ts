@@ -14,6 +14,8 @@ export interface ScenarioResult {
     readonly name: string;
     readonly took: number;
     readonly failure?: Line & { readonly message: string; readonly at: number };
+    /** The questions about the services that run only by a guess. */
+    readonly notChecked?: readonly string[] | undefined;
   })[];
   /** The errors that kept the file from running. */
   readonly problems: readonly (Line & { readonly message: string })[];
@@ -27,12 +29,13 @@ export function textReport(results: readonly ScenarioResult[]): string {
   for (const { file, tests, problems } of oneLineIn(results)) {
     lines.push(file);
     for (const { line, column, message } of problems) lines.push(`  ${file}:${line}:${column}: ${message}`);
-    for (const { name, took, failure } of tests) {
+    for (const { name, took, failure, notChecked = [] } of tests) {
       lines.push(`  ${failure ? 'FAILED' : 'ok    '} ${name}  (${durationText(took)} of the swarm's time)`);
       if (failure)
         lines.push(
           `         ${file}:${failure.line}:${failure.column}: at ${durationText(failure.at)}: ${failure.message}`,
         );
+      for (const question of notChecked) lines.push(`         not checked: ${question}`);
     }
   }
   const all = results.flatMap(({ tests }) => tests);

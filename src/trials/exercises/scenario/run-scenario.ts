@@ -1,31 +1,28 @@
 import { isTerminal } from '../../../api';
-import { loadForDeployment } from '../../../deploy/load/load';
 import { lastingTime } from '../../../diagnosis/state';
 import { formatDuration } from '../../../formats/duration';
+import type { Message } from '../../../formats/message';
 import type { HostTimers } from '../../../simulation/engine/lifecycle/pacer';
 import type { Files } from '../../../simulation/unix/files';
 import type { ClusterView } from '../../../stack/checks';
 import { scopedName } from '../../../stack/convert/namespace';
 import type { StackFiles } from '../../../stack/deploy/read';
+import type { NamedStack } from '../../../stack/project/together';
 import type { Place } from '../../../stack/yaml/reader';
-import type { FittingCluster } from '../../complete/fitting/fitting-cluster';
-import { fittingCluster } from '../../complete/fitting/fitting-cluster';
-import type { Neighbour } from '../../complete/fitting/neighbours';
-import { neighbourService } from '../../complete/fitting/neighbours';
-import { copyCluster } from '../../copy/copy-cluster';
-import { machinesOf } from '../../copy/machines';
-import type { MountedFiles } from '../../copy/mounted-files';
-import { copyMountedFiles, mountedFiles } from '../../copy/mounted-files';
+import type { Guess } from '../../copy/guess';
 import { copySettleTimeout, settle } from '../../copy/settled';
 import { sickServices } from '../../copy/sick-services';
-import { TrialCluster } from '../../copy/trial-cluster';
+import type { TrialCluster } from '../../copy/trial-cluster';
 import { waitingTasks } from '../../copy/waiting-tasks';
-import type { PlanOptions } from '../../plan/plan';
-import { neighboursOf } from '../../run/stacks/plan-stacks';
+import type { Copy } from '../../copy/with-copy';
+import { withCopy } from '../../copy/with-copy';
+import { applyGuesses } from '../../run/change/precedents';
+import { findAssumed } from '../../run/stacks/plan-stacks';
 import { expectationFailure } from './judge';
 import { awaitLasting } from './lasting';
 import { perform } from './perform';
 import type { Expectation, ScenarioCluster, ScenarioTest, Step } from './scenario';
+import { findNeedsOfAll, loadStacks } from './stacks';
 
 export interface TestResult {
   readonly name: string;
@@ -33,6 +30,8 @@ export interface TestResult {
   readonly took: number;
   /** The first failure. Undefined if the test passed. */
   readonly failure?: TestFailure;
+  /** The questions about the services that run only by a guess. */
+  readonly notChecked?: readonly Message[];
 }
 
 interface TestFailure {
@@ -68,30 +67,48 @@ const lastingAtEnd = 30_000;
 /** Runs one test on a new cluster, deterministically. A failing test doesn't throw. */
 export async function runTest(cluster: ScenarioCluster, test: ScenarioTest, options: RunOptions): Promise<TestResult> {
   const { nodes, managers, profile, seed } = cluster;
-  const expects = !options.swarm && cluster.isAssumed && managers === 1;
-  const fitting = expects ? await clusterForTest(test, profile, options) : undefined;
-  const view = options.swarm ?? fitting?.view ?? (typeof nodes === 'number' ? {} : { nodes });
-  const machines = machinesOf(view, fitting && { folders: fitting.folders, plugins: fitting.plugins }) ?? {
-    nodes: nodes as number,
-    managers,
-  };
-  const trial = await TrialCluster.open({ host: options.host, profile, seed, images: options.images, ...machines });
-  if (fitting) await copyMountedFiles(trial, fitting.files);
-  const began = trial.now;
-  try {
-    await copyCluster(trial, view);
-    const isCalm = !options.swarm || (await settle(trial, copySettleTimeout, options.signal)) !== undefined;
-    const run = new TestRun(trial, test.always, options, isCalm ? new Set() : await foreignTrouble(trial, test));
-    for (const step of test.steps) {
-      const failure = await run.step(step, step === test.steps.at(-1));
-      if (failure) return { name: test.name, took: trial.now - began, failure: { ...failure, at: failure.at - began } };
+  const { host, images, signal, disk } = options;
+  const isFitted = !options.swarm && cluster.isAssumed && managers === 1;
+  const described = options.swarm ?? (typeof nodes === 'number' ? {} : { nodes });
+  const settings = { host, images, signal, profile, seed, cluster: isFitted ? undefined : described };
+
+  const stacks = await loadStacks(test, options.files);
+  const machines = typeof nodes === 'number' ? { nodes, managers } : {};
+  const source = { ...settings, machines, stacks: isFitted ? findNeedsOfAll(stacks, disk) : undefined };
+
+  return withCopy(source, async (copy) => {
+    const result = await runSteps(copy, test, options);
+    if (!result.failure) return result;
+
+    // As in a plan, a service must not fail for what the copy has invented.
+    const own = new Set(stacks.flatMap(namesOfServices));
+    for (const stack of stacks) {
+      const { neighbours, guesses } = await findAssumed({ ...settings, disk }, stack);
+      copy.assume({ neighbours: neighbours.filter((neighbour) => !own.has(neighbour.host)), guesses });
     }
-    const never = run.neverTrue;
-    const took = trial.now - began;
-    return never ? { name: test.name, took, failure: { ...never, at: took } } : { name: test.name, took };
-  } finally {
-    await trial.close();
-  }
+    return result;
+  });
+}
+
+const namesOfServices = ({ stack, loaded }: NamedStack): string[] =>
+  Object.keys(loaded.config.services).flatMap((name) => [name, scopedName(stack, name)]);
+
+async function runSteps({ trial, guesses }: Copy, test: ScenarioTest, options: RunOptions): Promise<TestResult> {
+  const began = trial.now;
+  const isCalm = !options.swarm || (await settle(trial, copySettleTimeout, options.signal)) !== undefined;
+  const run = new TestRun(trial, test.always, options, isCalm ? new Set() : await foreignTrouble(trial, test), guesses);
+
+  let failure: TestFailure | undefined;
+  for (const step of test.steps) failure ??= await run.step(step, step === test.steps.at(-1));
+  failure ??= run.neverTrue;
+
+  const notChecked = guesses.flatMap(({ doubt }) => (doubt ? [doubt.message] : []));
+  return {
+    name: test.name,
+    took: trial.now - began,
+    ...(failure && { failure: { ...failure, at: failure.at - began } }),
+    ...(notChecked.length > 0 && { notChecked }),
+  };
 }
 
 /** Returns the copied swarm's sick services that the test doesn't deploy. */
@@ -99,54 +116,6 @@ async function foreignTrouble(trial: TrialCluster, { steps }: ScenarioTest): Pro
   const stacks = steps.flatMap(({ action }) => (action.do === 'deploy' ? [scopedName(action.stack, '')] : []));
   const isForeign = (service: string) => !stacks.some((start) => service.startsWith(start));
   return new Set([...(await sickServices(trial)).keys()].filter(isForeign));
-}
-
-/** Caches the outside services that each stack needs, so that all tests of a run share the result. */
-const neighbourCache = new WeakMap<StackFiles, Map<string, Promise<readonly Neighbour[]>>>();
-
-function cachedNeighbours(files: StackFiles, asking: PlanOptions): Promise<readonly Neighbour[]> {
-  const known = neighbourCache.get(files) ?? new Map<string, Promise<readonly Neighbour[]>>();
-  neighbourCache.set(files, known);
-  const key = JSON.stringify([asking.stack, asking.profile, asking.loaded.config]);
-  const answer = known.get(key) ?? neighboursOf(asking);
-  known.set(key, answer);
-  return answer;
-}
-
-/** Returns a cluster on which all stacks of a test can work. An unreadable file is reported later, at its step. */
-async function clusterForTest(
-  { steps }: ScenarioTest,
-  profile: ScenarioCluster['profile'],
-  { files, disk, host, images, signal }: RunOptions,
-): Promise<FittingCluster & { readonly files: MountedFiles }> {
-  const sections = ['services', 'networks', 'volumes', 'secrets', 'configs'] as const;
-  const whole = { version: '', services: {}, networks: {}, volumes: {}, secrets: {}, configs: {} };
-  const own = new Set<string>();
-  const missed = new Map<string, Neighbour>();
-  for (const [index, { action }] of steps.entries()) {
-    if (action.do !== 'deploy') continue;
-    const env = { ...files.env, ...action.env };
-    const { loaded, read = files.read } =
-      (await loadForDeployment(action.files, { ...files, env }).catch(() => undefined)) ?? {};
-    for (const name of Object.keys(loaded?.config.services ?? {})) own.add(name).add(scopedName(action.stack, name));
-    if (loaded) {
-      const asking = { stack: action.stack, loaded, read, host, profile, images, signal };
-      for (const neighbour of await cachedNeighbours(files, asking)) missed.set(neighbour.host, neighbour);
-    }
-    for (const section of loaded ? sections : []) {
-      const entries = Object.entries(loaded!.config[section]).map(([name, definition]) => [
-        `${name} ${index}`,
-        definition,
-      ]);
-      if (section === 'services') Object.assign(whole.services, Object.fromEntries(entries));
-      else Object.assign(whole[section], loaded!.config[section]);
-    }
-  }
-  const fitting = fittingCluster(whole);
-  const mounted = mountedFiles(whole, disk);
-  const others = [...missed.values()].filter(({ host: name }) => !own.has(name));
-  const folders = fitting.folders.filter((folder) => !mounted.has(folder));
-  return { ...fitting, folders, files: mounted, view: { ...fitting.view, services: others.map(neighbourService) } };
 }
 
 /** An expectation that must keep holding once it has been true. */
@@ -167,6 +136,7 @@ class TestRun {
     private readonly options: RunOptions,
     /** The services that steps don't wait for. */
     private readonly ignored: ReadonlySet<string>,
+    private readonly guesses: readonly Guess[],
   ) {
     this.#guards = always.map((expectation) => ({ expectation, isArmed: false }));
   }
@@ -191,6 +161,7 @@ class TestRun {
         return this.#expect(action.expectations, within ?? 0, during ?? 0, isLast);
       default:
         await perform(this.trial, action, this.options.files);
+        applyGuesses(this.trial, this.guesses);
         if ('detach' in action && !action.detach) return this.#rest(place, within ?? defaultStepTimeout);
         if (action.do !== 'availability' || action.availability !== 'drain') return undefined;
         if (await this.#pass(within ?? defaultStepTimeout, () => areEmpty(this.trial, action.nodes))) return undefined;

@@ -3,7 +3,8 @@
 import type { ProblemKind } from '../../../problems/problem';
 import type { DataProblem } from '../../../rules/data/left-data';
 import { forecastRequests as forecast, judgeTrial } from '../../analysis/on-copy';
-import type { JudgedPlan, PlanOptions } from '../../plan/plan';
+import type { StackInput, TrialSettings } from '../../plan/inputs';
+import type { JudgedPlan } from '../../plan/plan';
 import { allOfKind } from '../../plan/verdict';
 import type { ForecastOptions } from '../../run/forecast/forecast-requests';
 import { tryDeployment } from '../../run/stacks/plan-stacks';
@@ -29,8 +30,11 @@ export type ListedPlan = ReturnType<typeof withLists>;
 
 export const objectionsTo = (plan: JudgedPlan) => planData(plan).objections;
 
+/** A test states a stack and its trial's settings in one object. The first stack's settings count. */
+export type PlanOptions = TrialSettings & StackInput;
+
 export const planStacks = async (stacks: readonly PlanOptions[]) =>
-  (await tryDeployment(stacks)).map(judgeTrial).map(withLists);
+  (await tryDeployment(stacks[0]!, stacks)).map(judgeTrial).map(withLists);
 
 export const planStack = async (options: PlanOptions) => (await planStacks([{ ...options, isNeighbour: false }]))[0]!;
 

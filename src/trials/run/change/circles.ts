@@ -5,12 +5,12 @@ import { convertNetwork } from '../../../stack/convert/objects';
 import { deployStack } from '../../../stack/deploy/deploy';
 import { findObjectsOfCircles } from '../../../stack/project/together';
 import type { TrialCluster } from '../../copy/trial-cluster';
-import type { PlanOptions } from '../../plan/plan';
+import type { StackInput } from '../../plan/inputs';
 
 const silent = () => {};
 
 /** Creates those objects as their own stacks would. */
-export async function createObjectsOfCircles({ client }: TrialCluster, stacks: readonly PlanOptions[]): Promise<void> {
+export async function createObjectsOfCircles({ client }: TrialCluster, stacks: readonly StackInput[]): Promise<void> {
   for (const { owner, section, key } of findObjectsOfCircles(stacks)) {
     const { stack, loaded, read } = owner;
     const alone = { ...emptyConfig, [section]: { [key]: loaded.config[section][key] } };

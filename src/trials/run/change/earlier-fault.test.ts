@@ -16,7 +16,9 @@ it('a plan says that a service was failing before, unless it changes that servic
   const text = JSON.stringify({ services: { kept: exits(1), edited: exits(2) } });
   const loaded = loadStack({ files: [{ name: 'stack.yml', text }], folder: '/', env: {} });
   const read = () => Promise.reject(new Error('no files'));
-  const [tried] = await tryStacks([{ stack: 'shop', loaded, cluster: await readCluster(swarm.client), host, read }]);
+  const [tried] = await tryStacks({ cluster: await readCluster(swarm.client), host }, [
+    { stack: 'shop', loaded, read },
+  ]);
 
   const failures = planData(judgeTrial(tried!)).failures;
   expect(failures).toHaveLength(2);

@@ -8,13 +8,14 @@ import type { ClusterView } from '../../../stack/checks';
 import type { ComposeConfig } from '../../../stack/compose/types';
 import { combinedConfig, inDeploymentOrder } from '../../../stack/project/together';
 import { withExpandedPaths } from '../../complete/fitting/path-templates';
+import type { Guess } from '../../copy/guess';
 import type { MountedFiles } from '../../copy/mounted-files';
 import { copyMountedFiles, mountedFiles } from '../../copy/mounted-files';
 import { RolloutRecorder } from '../../copy/rollout';
 import type { TrialCluster } from '../../copy/trial-cluster';
+import type { StackContext } from '../../plan/context';
 import { deploy } from '../../plan/deployment';
-import type { Guess } from '../../plan/guesses';
-import type { EarlierStacks, PlanOptions } from '../../plan/plan';
+import type { EarlierStacks, StackInput, TrialSettings } from '../../plan/inputs';
 import type { MadeChange } from '../../plan/services';
 import { createObjectsOfCircles } from './circles';
 import { runToEnd } from './end';
@@ -30,19 +31,19 @@ export class EarlierState {
   readonly files: MountedFiles;
   /** Docker's answer to each earlier stack that the copy has refused. */
   readonly refusals = new Map<string, string>();
-  readonly #stacks: readonly PlanOptions[];
+  readonly #stacks: readonly StackContext[];
   readonly #editedFiles: MountedFiles;
 
-  constructor(earlier: EarlierStacks, shared: PlanOptions, later: readonly PlanOptions[]) {
+  constructor(earlier: EarlierStacks, settings: TrialSettings, later: readonly StackInput[]) {
     const unchanged = later.filter(({ stack }) => !earlier.changed.has(stack));
-    const others = earlier.stacks.map((stack) => withUsableDescriptions({ ...shared, ...stack, disk: earlier.disk }));
-    this.#stacks = inDeploymentOrder([...unchanged, ...others]);
+    const others = earlier.stacks.map((stack) => ({ ...withUsableDescriptions(stack), disk: earlier.disk }));
+    this.#stacks = inDeploymentOrder([...unchanged, ...others].map((stack) => ({ ...settings, ...stack })));
 
     const before = this.#stacks.map(withExpandedPaths);
     const after = later.map(withExpandedPaths);
     this.config = joinConfigs(before, after);
 
-    const filesAfter = mountedFiles(combinedConfig(after), shared.disk);
+    const filesAfter = mountedFiles(combinedConfig(after), settings.disk);
     this.files = new Map([...filesAfter, ...mountedFiles(combinedConfig(before), earlier.disk)]);
     this.#editedFiles = findEditedFiles(this.files, filesAfter);
   }
@@ -51,7 +52,7 @@ export class EarlierState {
   async start(
     trial: TrialCluster,
     guesses: readonly Guess[],
-    watcher: Pick<PlanOptions, 'signal' | 'onWait'>,
+    watcher: Pick<TrialSettings, 'signal' | 'onWait'>,
   ): Promise<ClusterView> {
     const recorder = new RolloutRecorder(trial);
     recorder.begin();

@@ -8,7 +8,7 @@ import { mayComplete } from '../../../stack/change/specs';
 import type { RolloutRecorder } from '../../copy/rollout';
 import { settle } from '../../copy/settled';
 import type { TrialCluster } from '../../copy/trial-cluster';
-import type { PlanOptions } from '../../plan/plan';
+import type { TrialSettings } from '../../plan/inputs';
 import { RestingServices } from './rest';
 import { findSpinning } from './spinning';
 import { StuckServices, updateTime } from './stuck';
@@ -37,7 +37,7 @@ export async function runToEnd(
   trial: TrialCluster,
   recorder: RolloutRecorder,
   names: ReadonlySet<string>,
-  { signal, onWait }: Pick<PlanOptions, 'signal' | 'onWait'> = {},
+  { signal, onWait }: Pick<TrialSettings, 'signal' | 'onWait'> = {},
   retry: Retry = async () => false,
 ): Promise<TrialEnd> {
   trial.limitWork();

@@ -9,8 +9,8 @@ import { restsOnExample } from '../../../rules/unchecked/stand-in';
 import { findExamplesBehind, findInventionBehind } from '../../copy/blame/blame';
 import type { Refusal } from '../../copy/blame/refusal';
 import { wordsFor } from '../../plan/context';
+import type { TrialSettings } from '../../plan/inputs';
 import { inventionsOf } from '../../plan/inventions/inventions';
-import type { Plan, PlanOptions } from '../../plan/plan';
 import { emptyFacts } from '../../plan/plan';
 import { withExamples } from '../../plan/unset-variables';
 import { excuseServices } from '../../plan/verdict';
@@ -18,17 +18,17 @@ import type { TriedStack } from '../stacks/try-stacks';
 import { refusalAlone, untriedStack } from '../stacks/try-stacks';
 
 /** Turns a refusal of an example value, and a task that finds no node for one, into a doubt. */
-export async function withExampleDoubts(tried: TriedStack): Promise<TriedStack> {
-  const { plan, options, seen } = tried;
-  const variables = options.examples?.variables ?? [];
+export async function withExampleDoubts(settings: TrialSettings, tried: TriedStack): Promise<TriedStack> {
+  const { plan, input, seen } = tried;
+  const variables = input.examples?.variables ?? [];
   if (variables.length === 0 || plan.missing) return tried;
-  const words = wordsFor(options);
+  const words = wordsFor(settings);
 
   if (plan.refusal !== undefined) {
-    const { loaded, env = {} } = options;
-    const retry: Refusal['retry'] = (values) => refusalAlone(options, withExamples(loaded, env, values));
+    const { loaded, env = {} } = input;
+    const retry: Refusal['retry'] = (values) => refusalAlone(settings, input, withExamples(loaded, env, values));
     const refused = await findExamplesBehind({ error: plan.refusal, loaded, env, retry }, variables);
-    if (refused.length > 0) return untried(plan, refused, options);
+    if (refused.length > 0) return untried(settings, tried, refused);
 
     const note = say(
       'The plan used example values for {0}. If the error concerns one of them, supply the real value.',
@@ -41,7 +41,7 @@ export async function withExampleDoubts(tried: TriedStack): Promise<TriedStack> 
   const doubts = failing.flatMap((service): Problem[] => {
     const waiting = plan.pending.find((task) => task.service === service && task.state === 'pending');
     const failure = { kind: 'placement', message: waiting?.message ?? '' } as const;
-    const example = waiting && findInventionBehind(failure, inventionsOf(service, {}, options));
+    const example = waiting && findInventionBehind(failure, inventionsOf(service, {}, { ...settings, ...input }));
     if (!example) return [];
 
     const message = say(
@@ -62,7 +62,7 @@ export async function withExampleDoubts(tried: TriedStack): Promise<TriedStack> 
 }
 
 /** Returns a plan that promises nothing, because the deployment stopped at an example value. */
-function untried(plan: Plan, variables: readonly string[], options: PlanOptions): TriedStack {
+function untried(settings: TrialSettings, { plan, input }: TriedStack, variables: readonly string[]): TriedStack {
   const { stack, refusal = '', assumptions } = plan;
   const message = say(
     'Swarmscope doesn’t know whether Docker accepts the stack with the real value of {0}. The plan used an example value instead, which Docker refuses: {1}',
@@ -71,5 +71,5 @@ function untried(plan: Plan, variables: readonly string[], options: PlanOptions)
   );
 
   const nothing = { ...emptyFacts(stack), isUntried: true, assumptions };
-  return { ...untriedStack(options, nothing), seen: [doubtOf(restsOnExample, [], message)] };
+  return { ...untriedStack(settings, input, nothing), seen: [doubtOf(restsOnExample, [], message)] };
 }

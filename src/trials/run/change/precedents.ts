@@ -3,6 +3,7 @@ import type { Precedent } from '../../../simulation/swarm/precedent';
 import { isFailure, precedentOf } from '../../../simulation/swarm/precedent';
 import { healthCheckMount, imageOf, portHolder, withoutDigest } from '../../../stack/change/specs';
 import { taggedImage } from '../../../stack/deploy/image';
+import type { Guess } from '../../copy/guess';
 import type { TrialCluster } from '../../copy/trial-cluster';
 import type { ChangeContext } from '../../plan/context';
 
@@ -50,4 +51,9 @@ export function addPrecedents(
   // Keep the known outcomes of the old spec too, because a rollback starts that spec again.
   all.push(...standIns.map((precedent) => ({ ...precedent, When: {} })));
   if (all.length + known.length > 0) trial.changePrecedents(name, () => all);
+}
+
+/** Lets the new tasks of each guessed service get past its failure. */
+export function applyGuesses(trial: TrialCluster, guesses: readonly Guess[]): void {
+  for (const name of new Set(guesses.map(({ service }) => service))) addPrecedents(trial, { guesses }, name, undefined);
 }

@@ -44,7 +44,7 @@ export async function tryChange(
   parts: readonly ChangePart[],
 ): Promise<TriedChange[]> {
   const { cluster, signal } = context;
-  const isDeployment = context.stack !== undefined;
+  const isDeployment = parts.some((part) => part.context?.stack !== undefined);
   const reachable = new Set(parts.flatMap(({ services }) => [...services]));
 
   const old = baselineOf(trial);

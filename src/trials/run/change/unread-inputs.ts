@@ -10,10 +10,11 @@ import { descriptionFault, descriptionKey } from '../../../stack/deploy/describe
 import { maxBuildFileBytes } from '../../../stack/images/build';
 import { maxInstructions } from '../../../stack/images/stages';
 import { mountLimits, oversizedMounts } from '../../copy/mounted-files';
-import type { PlanOptions } from '../../plan/plan';
+import type { StackContext } from '../../plan/context';
+import type { StackInput } from '../../plan/inputs';
 
 /** Removes the descriptions of images that have a mistake. */
-export function withUsableDescriptions(options: PlanOptions): PlanOptions {
+export function withUsableDescriptions(options: StackInput): StackInput {
   const { loaded } = options;
   const faulty = faultyDescriptions(loaded);
   if (faulty.length === 0) return options;
@@ -32,7 +33,7 @@ const faultyDescriptions = ({ config }: LoadedStack) =>
     return fault === undefined ? [] : [{ name, service, fault }];
   });
 
-export function unreadInputDoubts(options: PlanOptions): Problem[] {
+export function unreadInputDoubts(options: StackContext): Problem[] {
   const ofDescriptions = faultyDescriptions(options.loaded).map(({ name, fault }) => {
     const service = scopedName(options.stack, name);
     const message = say('The plan doesn’t use the description of {0}, because it is invalid: {1}.', service, fault);
@@ -46,7 +47,7 @@ export function unreadInputDoubts(options: PlanOptions): Problem[] {
   ];
 }
 
-function desktopDoubts({ stack, desktopServices = [] }: PlanOptions): Problem[] {
+function desktopDoubts({ stack, desktopServices = [] }: StackContext): Problem[] {
   return desktopServices.map((key) => {
     const service = scopedName(stack, key);
     const message = say(
@@ -57,7 +58,7 @@ function desktopDoubts({ stack, desktopServices = [] }: PlanOptions): Problem[] 
   });
 }
 
-function oversizedBuildDoubts({ stack, loaded, oversizedBuilds = [] }: PlanOptions): Problem[] {
+function oversizedBuildDoubts({ stack, loaded, oversizedBuilds = [] }: StackContext): Problem[] {
   return Object.entries(loaded.config.services).flatMap(([name, { image = '' }]) => {
     if (!oversizedBuilds.includes(image)) return [];
 
@@ -71,7 +72,7 @@ function oversizedBuildDoubts({ stack, loaded, oversizedBuilds = [] }: PlanOptio
   });
 }
 
-function oversizedMountDoubts({ stack, loaded: { config }, disk, state }: PlanOptions): Problem[] {
+function oversizedMountDoubts({ stack, loaded: { config }, disk, state }: StackContext): Problem[] {
   // An exact copy has the files of the simulated swarm's own nodes.
   if (state) return [];
 

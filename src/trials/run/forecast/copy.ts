@@ -1,8 +1,7 @@
-// Chooses the services and machines for the swarm copy on which a change is tried.
+// Chooses the services for the swarm copy on which a change is tried.
 import type { Service, ServiceSpec } from '../../../api';
 import { attachmentsOf, isGlobal } from '../../../observation/observation';
 import type { ClusterView } from '../../../stack/checks';
-import { machinesOf } from '../../copy/machines';
 import { servicesNear } from '../../plan/neighbourhood';
 import type { WriteRequest } from './requests';
 import { subjectOf } from './requests';
@@ -10,7 +9,8 @@ import { subjectOf } from './requests';
 export interface Scope {
   /** The swarm to copy. A large swarm is reduced to the services that the requests can affect. */
   readonly cluster: ClusterView;
-  readonly machines: ReturnType<typeof machinesOf>;
+  /** The specs that may run during the change. */
+  readonly specs: readonly ServiceSpec[];
   /** The services that the requests name or create, or that use a named node, secret or config. */
   readonly names: ReadonlySet<string>;
 }
@@ -36,10 +36,7 @@ export function forecastScope(whole: ClusterView, requests: readonly WriteReques
   const networks = specs.flatMap((Spec) => attachmentsOf({ Spec } as Service).flatMap(({ Target }) => Target ?? []));
   const future = specs.map((Spec) => ({ Spec }) as Service);
   const cluster = servicesNear(whole, ({ Spec }) => names.has(Spec.Name), [...networks, ...subjects], future);
-  // The API doesn't list a machine's folders, so the copy assumes that mounted folders exist, and the forecast says so.
-  const mounts = specs.flatMap(({ TaskTemplate }) => TaskTemplate.ContainerSpec?.Mounts ?? []);
-  const folders = mounts.flatMap(({ Type = 'bind', Source }) => (Type === 'bind' && Source) || []);
   // The trial reads the copy through its first manager, so put the nodes that the requests change last.
   const sorted = nodes.toSorted((a, b) => Number(subjects.has(a.ID)) - Number(subjects.has(b.ID)));
-  return { cluster, names, machines: machinesOf({ ...cluster, nodes: sorted }, { folders }) };
+  return { cluster: { ...cluster, nodes: sorted }, specs, names };
 }

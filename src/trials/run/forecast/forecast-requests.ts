@@ -1,9 +1,9 @@
 import { byID } from '../../../observation/observation';
 import type { ClusterView } from '../../../stack/checks';
-import { copyCluster } from '../../copy/copy-cluster';
-import { TrialCluster } from '../../copy/trial-cluster';
-import type { Guess } from '../../plan/guesses';
-import type { PlanOptions } from '../../plan/plan';
+import type { TrialCluster } from '../../copy/trial-cluster';
+import { withCopy } from '../../copy/with-copy';
+import type { ChangeContext } from '../../plan/context';
+import type { TrialSettings } from '../../plan/inputs';
 import type { MadeChange } from '../../plan/services';
 import { joinVersionChanges } from '../../plan/version-changes';
 import type { TriedChange } from '../change/result';
@@ -14,42 +14,38 @@ import type { WriteRequest } from './requests';
 import { isRollback, subjectOf } from './requests';
 import { sendToCopy } from './send';
 
-export interface ForecastOptions
-  extends Pick<PlanOptions, 'host' | 'profile' | 'signal' | 'registry' | 'withRegistryAuth' | 'translations'> {
+export interface ForecastOptions extends TrialSettings, Pick<ChangeContext, 'skipsConnections'> {
   /** The swarm as `readCluster` reads it, with its tasks. */
   readonly cluster: ClusterView;
   readonly requests: readonly WriteRequest[];
+  /** Acts on the copy once it has got the requests, before any guess applies. */
+  readonly afterSending?: ((trial: TrialCluster) => Promise<unknown>) | undefined;
 }
 
 /** Sends requests to a copy of the swarm, and reports what happened there. Throws if the copy can't answer. */
-export async function tryForecast(options: ForecastOptions): Promise<TriedChange> {
-  const { cluster, requests, host, profile, registry, signal } = options;
-  const scope = forecastScope(cluster, requests);
+export function tryForecast(options: ForecastOptions): Promise<TriedChange> {
+  const { cluster, requests, registry, signal } = options;
+  const { names, ...scope } = forecastScope(cluster, requests);
   // A tag can move only if the change has asked a registry about it.
   const resolveImage = registry?.size ? 'always' : 'never';
 
-  const guesses: Guess[] = [];
-  for (;;) {
-    const trial = await TrialCluster.open({ host, profile, ...scope.machines });
-    try {
-      const uncopied = await copyCluster(trial, scope.cluster);
-      signal?.throwIfAborted();
+  return withCopy({ ...options, ...scope }, async ({ trial, uncopied, guesses, assume }) => {
+    signal?.throwIfAborted();
 
-      const context = { withRegistryAuth: true, ...options, resolveImage, uncopied, guesses } as const;
-      const part = { services: scope.names, make: () => send(trial, cluster, requests) };
-      const result = (await tryChange(trial, context, [part]))[0]!;
-      signal?.throwIfAborted();
+    const context = { withRegistryAuth: true, ...options, resolveImage, uncopied, guesses } as const;
+    const part = { services: names, make: () => send(trial, options) };
+    const result = (await tryChange(trial, context, [part]))[0]!;
+    signal?.throwIfAborted();
 
-      if (result.guesses.length === 0) return result;
-      guesses.push(...result.guesses);
-    } finally {
-      await trial.close();
-    }
-  }
+    assume({ guesses: result.guesses });
+    return result;
+  });
 }
 
-async function send(trial: TrialCluster, cluster: ClusterView, requests: readonly WriteRequest[]): Promise<MadeChange> {
+async function send(trial: TrialCluster, { cluster, requests, afterSending }: ForecastOptions): Promise<MadeChange> {
   const refusals = await sendToCopy(trial, cluster, requests);
+  await afterSending?.(trial);
+
   const kinds = requests.map((request) => subjectOf(request).kind);
   const changes = changesOf(cluster, requests).filter((_, index) => kinds[index] === 'services');
   const nameOf = (request: WriteRequest) => byID(cluster.services, subjectOf(request).id)?.Spec.Name ?? [];

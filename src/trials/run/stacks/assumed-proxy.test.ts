@@ -3,7 +3,8 @@ import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { loadStack } from '../../../stack/compose/load';
 import { memoryDisk } from '../../../stack/project/testing/memory-disk';
 import { assumedProxyStack } from '../../complete/fitting/assumption';
-import type { Plan, PlanOptions } from '../../plan/plan';
+import type { Plan } from '../../plan/plan';
+import type { PlanOptions } from '../../report/testing/planned';
 import { tryWithProxy } from './assumed-proxy';
 import { tryStacks, untriedStack } from './try-stacks';
 
@@ -26,17 +27,18 @@ const traefik = {
 };
 
 /** A trial in which nothing runs. */
-const idleTrial = async (stacks: readonly PlanOptions[]) => stacks.map((options) => untriedStack(options, {} as Plan));
+const idleTrial: typeof tryStacks = async (settings, stacks) =>
+  stacks.map((one) => untriedStack(settings, one, {} as Plan));
 
 /** Returns whether each trial had the ordinary Traefik, and what the first stack's plan assumes. */
-async function attempt(stacks: readonly PlanOptions[], trial: typeof tryStacks = idleTrial) {
+async function attempt(stacks: readonly PlanOptions[], trial = idleTrial) {
   const trials: boolean[] = [];
-  const results = await tryWithProxy(stacks, (tried) => {
+  const results = await tryWithProxy(stacks[0]!, stacks, (settings, tried) => {
     trials.push(tried.some(({ stack }) => stack === assumedProxyStack));
-    return trial(tried);
+    return trial(settings, tried);
   });
 
-  expect(results.map(({ options }) => options.stack)).toEqual(stacks.map(({ stack }) => stack));
+  expect(results.map(({ input }) => input.stack)).toEqual(stacks.map(({ stack }) => stack));
   return { trials, assumed: results[0]?.plan.assumptions?.map(({ line }) => line)?.[0] };
 }
 

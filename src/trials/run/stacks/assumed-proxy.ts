@@ -12,47 +12,50 @@ import type { OrdinaryTraefik } from '../../complete/repository/ordinary-traefik
 import { ordinaryTraefik } from '../../complete/repository/ordinary-traefik';
 import { traefikMajorOf, traefikServicesOf } from '../../complete/repository/traefik-services';
 import { CopyView } from '../../connections/copy-view';
-import type { TrialCluster } from '../../copy/trial-cluster';
-import type { Plan, PlanOptions } from '../../plan/plan';
+import type { StackInput, TrialSettings } from '../../plan/inputs';
+import type { Plan } from '../../plan/plan';
 import type { TriedStack } from './try-stacks';
 
-type Trial = (stacks: readonly PlanOptions[]) => Promise<readonly TriedStack[]>;
+type Trial = (settings: TrialSettings, stacks: readonly StackInput[]) => Promise<readonly TriedStack[]>;
 
 interface OwnProxy {
   readonly name: string;
   readonly service: ComposeService;
 }
 
-const isReadable = ({ loaded, missing }: PlanOptions): boolean =>
+const isReadable = ({ loaded, missing }: StackInput): boolean =>
   !(missing && hasMissingInputs(missing)) && beforeDeploy(loaded).refusal === undefined;
 
 /** Runs a trial. If no Traefik of the stacks reads their labels, it adds an ordinary one, and says so in the plans. */
-export async function tryWithProxy(stacks: readonly PlanOptions[], run: Trial): Promise<readonly TriedStack[]> {
-  const [shared] = stacks;
+export async function tryWithProxy(settings: TrialSettings, stacks: readonly StackInput[], run: Trial) {
+  const { cluster, images, earlier, signal } = settings;
+  const proxiesOf = ({ stack, loaded }: StackInput): OwnProxy[] =>
+    traefikServicesOf(loaded, images).map(([key, service]) => ({ name: scopedName(stack, key), service }));
+
   const readable = stacks.filter(isReadable);
-  if (!shared || shared.cluster || !ordinaryTraefik(readable, { absent: new Set() })) return run(stacks);
+  if (cluster || !ordinaryTraefik(readable, { absent: new Set() })) return run(settings, stacks);
 
   const own = stacks.flatMap(proxiesOf);
-  const major = own.map(({ service }) => traefikMajorOf(service, shared.images)).find(Boolean);
+  const major = own.map(({ service }) => traefikMajorOf(service, images)).find(Boolean);
   // Traefik 1 reads other labels, so an ordinary one would hide that nothing serves these.
-  if (major === 1) return run(stacks);
+  if (major === 1) return run(settings, stacks);
 
-  const former = shared.earlier?.stacks.flatMap((stack) => proxiesOf({ ...shared, ...stack })) ?? [];
+  const former = earlier?.stacks.flatMap(proxiesOf) ?? [];
   const hasOwn = readable.flatMap(proxiesOf).length + former.length > 0;
-  const first = hasOwn ? await tryOwnProxies(stacks, own, run) : undefined;
-  if (first && (first.readsLabels || first.results.some(hadLabelRoute) || shared.signal?.aborted)) return first.results;
+  const first = hasOwn ? await tryOwnProxies(settings, stacks, own, run) : undefined;
+  if (first && (first.readsLabels || first.results.some(hadLabelRoute) || signal?.aborted)) return first.results;
 
   const absent = new Set(first?.absent);
   const traefik = ordinaryTraefik(readable, { major, absent });
-  if (!traefik) return first?.results ?? run(stacks);
+  if (!traefik) return first?.results ?? run(settings, stacks);
 
   // A proxy doesn't follow a service to another network.
-  const networks = shared.earlier?.proxyNetworks ?? traefik.networks;
-  const standIn = standInStack(shared, traefik, networks);
+  const networks = earlier?.proxyNetworks ?? traefik.networks;
+  const standIn = standInStack(traefik, networks);
   const assumption = assumptionOf({ ...traefik, networks }, own);
-  const results = await run([...stacks, standIn]);
+  const results = await run(settings, [...stacks, standIn]);
   return results
-    .filter(({ options }) => options !== standIn)
+    .filter(({ input }) => input !== standIn)
     .map((result) => ({ ...result, plan: withAssumption(result.plan, assumption) }));
 }
 
@@ -65,33 +68,31 @@ function hadLabelRoute({ plan }: TriedStack): boolean {
   );
 }
 
-const proxiesOf = ({ stack, loaded, images }: PlanOptions): OwnProxy[] =>
-  traefikServicesOf(loaded, images).map(([key, service]) => ({ name: scopedName(stack, key), service }));
-
 /** Runs the trial as it is, and says whether one of the proxies lists routes, and which of them don't run. */
-async function tryOwnProxies(stacks: readonly PlanOptions[], own: readonly OwnProxy[], run: Trial) {
+async function tryOwnProxies(
+  settings: TrialSettings,
+  stacks: readonly StackInput[],
+  own: readonly OwnProxy[],
+  run: Trial,
+) {
   const names = own.map(({ name }) => name);
   let readsLabels = false;
   let absent = names;
 
-  const watched = stacks.map((options) => ({
-    ...options,
-    async afterTrial(trial: TrialCluster, plans: readonly Plan[]) {
-      const copy = new CopyView(trial);
-      readsLabels = names.some((name) => copy.routesOf(name).some(({ route }) => route.owner !== undefined));
-      absent = names.filter((name) => copy.tasksOf(name).length === 0);
-      await options.afterTrial?.(trial, plans);
-    },
-  }));
-  const results = await run(watched);
+  const afterTrial: TrialSettings['afterTrial'] = async (trial, plans) => {
+    const copy = new CopyView(trial);
+    readsLabels = names.some((name) => copy.routesOf(name).some(({ route }) => route.owner !== undefined));
+    absent = names.filter((name) => copy.tasksOf(name).length === 0);
+    await settings.afterTrial?.(trial, plans);
+  };
+  const results = await run({ ...settings, afterTrial }, stacks);
   return { results, readsLabels, absent };
 }
 
-function standInStack(shared: PlanOptions, { text }: OrdinaryTraefik, networks: readonly string[]): PlanOptions {
+function standInStack({ text }: OrdinaryTraefik, networks: readonly string[]): StackInput {
   const written = loadStack({ files: [{ name: 'assumed-traefik.yml', text }], folder: '/', env: {} });
   const loaded = { ...written, config: moveToNetworks(written.config, networks) };
-  const ownInputs = { env: {}, assumptions: [], missing: undefined, examples: undefined };
-  return { ...shared, ...ownInputs, stack: assumedProxyStack, loaded, isNeighbour: true, isSkipped: false };
+  return { stack: assumedProxyStack, loaded, env: {}, read: async () => new Uint8Array(), isNeighbour: true };
 }
 
 const defaultNetworkFlag = /^--providers\.\w+\.network=/;

@@ -12,30 +12,25 @@ import { scopedName } from '../../../stack/convert/namespace';
 import { descriptionsOf } from '../../../stack/deploy/describe';
 import { taggedImage } from '../../../stack/deploy/image';
 import { beforeDeploy } from '../../../stack/deploy/read';
-import { combinedConfig } from '../../../stack/project/together';
 import { fitsFingerprint } from '../../../stack/snapshot/fingerprint';
 import { missingImages, suggestImages } from '../../complete/fitting/assumed-images';
-import type { Assumption } from '../../complete/fitting/assumption';
 import { hasMissingInputs, missingText } from '../../complete/fitting/complete-stack';
-import { defaultMachineSize, fittingCluster, foldersOf } from '../../complete/fitting/fitting-cluster';
-import type { Neighbour } from '../../complete/fitting/neighbours';
-import { neighbourAssumption, neighbourService } from '../../complete/fitting/neighbours';
-import { withExpandedPaths } from '../../complete/fitting/path-templates';
 import { boundProxyFiles, withStandIns } from '../../connections/manager/stand-ins';
-import { copyCluster } from '../../copy/copy-cluster';
-import { machinesOf } from '../../copy/machines';
-import { copyMountedFiles, mountedFiles, shortenMedia } from '../../copy/mounted-files';
+import type { MountedFiles } from '../../copy/mounted-files';
+import { shortenMedia } from '../../copy/mounted-files';
 import { RolloutRecorder } from '../../copy/rollout';
 import { copySettleTimeout, settle } from '../../copy/settled';
-import { TrialCluster } from '../../copy/trial-cluster';
-import type { ChangeContext } from '../../plan/context';
+import type { TrialCluster } from '../../copy/trial-cluster';
+import type { Copy, CopySource } from '../../copy/with-copy';
+import { findNeeds, withCopy } from '../../copy/with-copy';
+import type { ChangeContext, StackContext } from '../../plan/context';
 import { wordsFor } from '../../plan/context';
 import { shownRefusal } from '../../plan/credentials';
 import type { AwaitServices } from '../../plan/deployment';
 import { deploy } from '../../plan/deployment';
-import type { Guess } from '../../plan/guesses';
+import type { StackInput, TrialSettings } from '../../plan/inputs';
 import { neighbourhood, networksNear } from '../../plan/neighbourhood';
-import type { Plan, PlanOptions } from '../../plan/plan';
+import type { Plan } from '../../plan/plan';
 import { emptyFacts } from '../../plan/plan';
 import type { RequestedChange, ServicePlan } from '../../plan/services';
 import { joinVersionChanges } from '../../plan/version-changes';
@@ -50,48 +45,48 @@ import { unreadInputDoubts, withUsableDescriptions } from '../change/unread-inpu
 import { restoreWrittenChanges } from './written-changes';
 
 export interface TriedStack extends TriedChange {
-  readonly options: PlanOptions;
+  readonly input: StackInput;
 }
 
-/** Runs one trial with the given assumptions, and returns a result for each stack, in their order. */
+/** Returns a result for each stack, in their order. `review` sees each copy's results, and may ask for another copy. */
 export async function tryStacks(
-  stacks: readonly PlanOptions[],
-  neighbours: readonly Neighbour[] = [],
-  guesses: readonly Guess[] = [],
+  settings: TrialSettings,
+  stacks: readonly StackInput[],
+  review?: (results: readonly TriedStack[], copy: Copy) => void,
 ): Promise<TriedStack[]> {
-  const results = new Map<PlanOptions, TriedStack>();
-  for (const options of stacks) {
-    const plan = refusedBeforeTrial(options);
-    if (plan) results.set(options, untriedStack(options, plan));
+  const results = new Map<StackInput, TriedStack>();
+  for (const input of stacks) {
+    const plan = refusedBeforeTrial(input, settings);
+    if (plan) results.set(input, untriedStack(settings, input, plan));
   }
 
-  const readable = stacks.filter((options) => !results.has(options));
-  const tried = await deployTogether(readable.map(withUsableDescriptions), neighbours, guesses);
-  for (const [index, options] of readable.entries()) results.set(options, withUnreadInputs(tried[index]!, options));
-  return stacks.flatMap((options) => results.get(options) ?? []);
+  const readable = stacks.filter((input) => !results.has(input));
+  const tried = readable.length > 0 ? await deployTogether(settings, readable.map(withUsableDescriptions), review) : [];
+  for (const [index, input] of readable.entries()) results.set(input, withUnreadInputs(tried[index]!, settings, input));
+  return stacks.flatMap((input) => results.get(input) ?? []);
 }
 
-function withUnreadInputs(tried: TriedStack, options: PlanOptions): TriedStack {
-  const facts = { ...tried.facts, loaded: options.loaded, givenCluster: options.cluster };
-  return { ...tried, options, facts, seen: [...unreadInputDoubts(options), ...tried.seen] };
+function withUnreadInputs(tried: TriedStack, settings: TrialSettings, input: StackInput): TriedStack {
+  const facts = { ...tried.facts, loaded: input.loaded, givenCluster: settings.cluster };
+  return { ...tried, input, facts, seen: [...unreadInputDoubts({ ...settings, ...input }), ...tried.seen] };
 }
 
 /** Returns the result of a stack that never reached the copy. */
-export const untriedStack = (options: PlanOptions, plan: Plan): TriedStack => ({
-  options,
+export const untriedStack = (settings: TrialSettings, input: StackInput, plan: Plan): TriedStack => ({
+  input,
   plan,
-  facts: { ...options, givenCluster: options.cluster, isTried: false, services: [] },
+  facts: { ...settings, ...input, givenCluster: settings.cluster, isTried: false, services: [] },
   seen: [],
   guesses: [],
 });
 
 /** Tries another reading of a stack's files without the other stacks, and returns Docker's refusal. */
-export async function refusalAlone(options: PlanOptions, loaded: PlanOptions['loaded']): Promise<string | undefined> {
-  const [tried] = await tryStacks([{ ...options, loaded, afterTrial: undefined }]);
+export async function refusalAlone(settings: TrialSettings, input: StackInput, loaded: StackInput['loaded']) {
+  const [tried] = await tryStacks({ ...settings, afterTrial: undefined }, [{ ...input, loaded }]);
   return tried?.plan.refusal;
 }
 
-function refusedBeforeTrial({ stack, loaded, missing, showValues }: PlanOptions): Plan | undefined {
+function refusedBeforeTrial({ stack, loaded, missing }: StackInput, { showValues }: TrialSettings): Plan | undefined {
   const empty = emptyFacts(stack);
 
   // Report an invalid stack file before reporting missing variables and files.
@@ -103,85 +98,91 @@ function refusedBeforeTrial({ stack, loaded, missing, showValues }: PlanOptions)
 }
 
 async function deployTogether(
-  stacks: readonly PlanOptions[],
-  neighbours: readonly Neighbour[],
-  guesses: readonly Guess[],
+  settings: TrialSettings,
+  stacks: readonly StackInput[],
+  review: Parameters<typeof tryStacks>[2],
 ): Promise<TriedStack[]> {
-  const [shared] = stacks;
-  if (!shared) return [];
+  const earlier = settings.earlier && new EarlierState(settings.earlier, settings, stacks);
+  const { config, files: mounted } = earlier ?? findNeeds(stacks, settings.disk);
+  const files = new Map([...boundProxyFiles(settings.cluster, stacks), ...mounted]);
 
-  const { host, seed, profile, images, state, signal } = shared;
-  const earlier = shared.earlier && new EarlierState(shared.earlier, shared, stacks);
-  const config = earlier?.config ?? combinedConfig(stacks.map(withExpandedPaths));
-  const files =
-    earlier?.files ?? new Map([...boundProxyFiles(shared.cluster, stacks), ...mountedFiles(config, shared.disk)]);
-  const fitting = shared.cluster ? undefined : fittingCluster(config, files);
-  const assumed = [...(fitting?.assumptions ?? []), ...neighbours.map(neighbourAssumption)];
-
-  let cluster = shared.cluster ?? { ...fitting?.view, services: neighbours.map(neighbourService) };
-  const inputs = [];
-  for (const options of stacks.filter(({ isSkipped }) => !isSkipped)) {
-    const { cluster: filled, hidden } = withFileValues(cluster, options);
-    cluster = filled;
-    inputs.push({ options, hidden, contents: await knownContents(options), ...requestedChanges(cluster, options) });
+  let filled = settings.cluster;
+  const hidden = new Map<StackInput, ReadonlyMap<string, string>>();
+  const contents = new Map<string, string>();
+  const deployed = stacks.filter(({ isSkipped }) => !isSkipped);
+  for (const input of deployed) {
+    const known = filled && withFileValues(filled, input);
+    filled = known?.cluster;
+    hidden.set(input, known?.hidden ?? new Map());
+    for (const [key, data] of await knownContents(input, settings)) contents.set(key, data);
   }
 
-  cluster = withStandIns(cluster, stacks);
+  const source: CopySource = {
+    ...settings,
+    cluster: filled && withStandIns(filled, stacks),
+    stacks: { config, files: shortenMedia(files) },
+    focus: (cluster) => nearStacks(cluster, stacks, contents, files),
+    contents,
+    descriptions: new Map(stacks.flatMap(({ loaded, stack }) => [...descriptionsOf(loaded.config, stack)])),
+    limitsWork: true,
+  };
 
-  // A cluster description doesn't list its machines' folders, so assume that the mounted folders exist.
-  const folders = foldersOf(config).filter((folder) => !files.has(folder));
-  const machine = { folders, ...defaultMachineSize(config), ...(fitting && { plugins: fitting.plugins }) };
-  const trial = await TrialCluster.open({ host, seed, profile, images, state, ...machinesOf(cluster, machine) });
-  try {
-    trial.limitWork();
-    await copyMountedFiles(trial, shortenMedia(files));
-    const contents = new Map(inputs.flatMap((input) => [...input.contents]));
-    const descriptions = new Map(stacks.flatMap(({ loaded, stack }) => [...descriptionsOf(loaded.config, stack)]));
-    const uncopied = await copyCluster(trial, nearStacks(cluster, stacks, contents, files), contents, descriptions);
-
-    // A description without tasks stands for a settled swarm, so let the copy settle first.
-    if (!cluster.tasks && (await settle(trial, copySettleTimeout, signal)) === undefined) {
-      const own = new Set(inputs.flatMap(({ requested }) => [...requested.keys()]));
-      await runToEnd(trial, new RolloutRecorder(trial), own, shared);
+  return withCopy(source, async (copy) => {
+    const { trial, uncopied, guesses } = copy;
+    if (!copy.isStarted) {
+      const own = deployed.flatMap((input) => [...requestedChanges(copy.cluster, input).requested.keys()]);
+      await runToEnd(trial, new RolloutRecorder(trial), new Set(own), settings);
     }
 
-    if (shared.isBase) await createObjectsOfCircles(trial, stacks);
-    const running = await earlier?.start(trial, guesses, shared);
-    const changes = running
-      ? stacks.map((options) => ({ options: { ...options, cluster: running }, ...requestedChanges(running, options) }))
-      : inputs;
-    const known = { cluster: running ?? (shared.cluster && cluster), uncopied, guesses, secrets: secretsIn(contents) };
-    const deployedStacks = listDeployedStacks(stacks);
-    const parts = changes.map(
-      ({ options, requested, staying }): ChangePart => ({
-        services: new Set(requested.keys()),
-        context: { ...options, ...known, deployedStacks },
-        isBackground: options.isNeighbour,
-        async make() {
-          options.onDeploy?.();
-          const awaitServices = awaitInTrial(trial, { ...options, ...known });
-          const made = { ...(await deploy(trial, options, staying, awaitServices)), requested };
-          return earlier?.applyEditedFiles(trial, made) ?? made;
-        },
-      }),
+    if (settings.isBase) await createObjectsOfCircles(trial, stacks);
+    const running = await earlier?.start(trial, guesses, settings);
+    const context: ChangeContext = {
+      ...settings,
+      cluster: running ?? source.cluster,
+      snapshot: settings.cluster && withStandIns(settings.cluster, stacks),
+      deployedStacks: listDeployedStacks(settings, stacks),
+      secrets: secretsIn(contents),
+      uncopied,
+      guesses,
+    };
+    const parts = deployed.map((input) =>
+      deploymentPart(trial, { ...context, ...input }, running ?? copy.cluster, earlier),
     );
-    const snapshot = shared.cluster && withStandIns(shared.cluster, stacks);
-    const results = await tryChange(trial, { ...shared, ...known, snapshot }, parts);
-    if (!signal?.aborted)
-      await shared.afterTrial?.(
-        trial,
-        results.map(({ plan }) => plan),
-      );
+    const results = await tryChange(trial, context, parts);
+    const plans = results.map(({ plan }) => plan);
+    if (!settings.signal?.aborted) await settings.afterTrial?.(trial, plans);
 
-    const tried = inputs.map(({ options, hidden }, index) => {
-      const result = results[index]!;
-      const plan = { ...result.plan, earlierRefusal: earlier?.refusals.get(options.stack) };
-      return withFileFacts({ ...result, plan }, options, hidden, assumed);
+    const tried = stacks.map((input) => {
+      const assumptions = [...(input.assumptions ?? []), ...copy.assumptions];
+      const result = results[deployed.indexOf(input)];
+      if (!result) return untriedStack(settings, input, { ...emptyFacts(input.stack), assumptions });
+
+      const plan = { ...result.plan, assumptions, earlierRefusal: earlier?.refusals.get(input.stack) };
+      return withFileFacts({ ...result, input, plan }, { ...settings, ...input }, hidden.get(input)!);
     });
-    return stacks.map((options) => tried.find((one) => one.options === options) ?? skipStack(options, assumed));
-  } finally {
-    await trial.close();
-  }
+    review?.(tried, copy);
+    return tried;
+  });
+}
+
+/** `swarm` is the state that the files are compared with. */
+function deploymentPart(
+  trial: TrialCluster,
+  context: StackContext,
+  swarm: ClusterView,
+  earlier: EarlierState | undefined,
+): ChangePart {
+  const { requested, staying } = requestedChanges(swarm, context);
+  return {
+    services: new Set(requested.keys()),
+    context,
+    isBackground: context.isNeighbour,
+    async make() {
+      context.onDeploy?.(context.stack);
+      const made = { ...(await deploy(trial, context, staying, awaitInTrial(trial, context))), requested };
+      return earlier?.applyEditedFiles(trial, made) ?? made;
+    },
+  };
 }
 
 /** Time passes in the middle of a deployment here, so the tasks that start need their known outcomes already. */
@@ -195,23 +196,18 @@ function awaitInTrial(trial: TrialCluster, context: ChangeContext): AwaitService
 }
 
 /** The later form of a stack replaces its earlier one, so only a removed stack stays without files. */
-const listDeployedStacks = (stacks: readonly PlanOptions[]): DeployedStacks =>
+const listDeployedStacks = ({ earlier }: TrialSettings, stacks: readonly StackInput[]): DeployedStacks =>
   new Map([
-    ...(stacks[0]?.earlier?.stacks ?? []).map(({ stack }) => [stack, undefined] as const),
+    ...(earlier?.stacks ?? []).map(({ stack }) => [stack, undefined] as const),
     ...stacks.map(({ stack, loaded }) => [stack, loaded.config] as const),
   ]);
-
-function skipStack(options: PlanOptions, assumed: readonly Assumption[]): TriedStack {
-  const assumptions = [...(options.assumptions ?? []), ...assumed];
-  return untriedStack(options, { ...emptyFacts(options.stack), assumptions });
-}
 
 /** Returns the part of a swarm that any of the stacks can affect. */
 function nearStacks(
   cluster: ClusterView,
-  stacks: readonly PlanOptions[],
+  stacks: readonly StackInput[],
   contents: ReadonlyMap<string, string>,
-  files: ReturnType<typeof mountedFiles>,
+  files: MountedFiles,
 ): ClusterView {
   const { services } = neighbourhood(cluster, stacks, contents, files);
   return { ...cluster, services, networks: networksNear(cluster, services ?? [], stacks) };
@@ -221,7 +217,7 @@ function nearStacks(
  * Compares a stack's files with the swarm. `requested` has the services in the files' order, and then those that the
  * files lack. `staying` names the services that are known to match their files.
  */
-function requestedChanges(cluster: ClusterView, options: PlanOptions) {
+function requestedChanges(cluster: ClusterView, options: StackContext) {
   const { stack, loaded, prune, showValues } = options;
   const names = Object.keys(loaded.config.services).map((key) => scopedName(stack, key));
   const requested = new Map<string, RequestedChange>(names.map((name) => [name, { change: 'none', fields: [] }]));
@@ -240,12 +236,11 @@ function requestedChanges(cluster: ClusterView, options: PlanOptions) {
   }
 }
 
-/** Adds what only a deployment from files has: misspelled images, Docker's random order and the assumptions. */
+/** Adds what only a deployment from files has: misspelled images, and Docker's random order. */
 function withFileFacts(
-  tried: TriedChange,
-  options: PlanOptions,
+  tried: TriedStack,
+  options: StackContext,
   hiddenValues: ReadonlyMap<string, string>,
-  assumed: readonly Assumption[],
 ): TriedStack {
   const { refusal, assumedImages = [] } = tried.plan;
   const unseen = [...assumedImages, ...missingImages(options.loaded.config, options.images)].filter(
@@ -256,18 +251,16 @@ function withFileFacts(
   const markUnknown = (one: ServicePlan) =>
     one.change === 'none' && hiddenValues.has(one.service) ? { ...one, isUnknown: true } : one;
 
-  const assumptions = [...(options.assumptions ?? []), ...assumed];
   const plan = {
     ...tried.plan,
     ...(refusal !== undefined && { refusalNotes: adviseOnRefusal(refusal, options).map(wordsFor(options)) }),
     ...(hiddenValues.size > 0 && { services: tried.plan.services?.map(markUnknown) }),
-    assumptions,
     meantImages,
   };
-  return { ...tried, options, plan, facts: { ...tried.facts, meantImages, hiddenValues } };
+  return { ...tried, plan, facts: { ...tried.facts, meantImages, hiddenValues } };
 }
 
-function adviseOnRefusal(refusal: string, options: PlanOptions): Message[] {
+function adviseOnRefusal(refusal: string, options: StackContext): Message[] {
   const partly = say('Docker stops at this error and undoes nothing, so a part of the stack may already be deployed.');
   const race = findPortRace(refusal, options);
   if (!race) return [partly];
@@ -294,7 +287,7 @@ const otherContents = btoa('other contents');
  * Infers the contents of the cluster's secrets and configs from the stack's files, by kind and name. Secrets can't be
  * read, and snapshots hold only fingerprints of configs.
  */
-async function knownContents({ stack, loaded, read, cluster }: PlanOptions): Promise<ReadonlyMap<string, string>> {
+async function knownContents({ stack, loaded, read }: StackInput, { cluster }: TrialSettings) {
   const data = new Map<string, string>();
   for (const kind of ['secrets', 'configs'] as const) {
     for (const [key, object] of Object.entries(loaded.config[kind])) {

@@ -3,14 +3,14 @@ import { isEqual } from 'es-toolkit/predicate';
 import type { FieldChange, ServiceChange } from '../../../stack/compare/compare-stack';
 import { changedFields } from '../../../stack/compare/compare-stack';
 import { wantedSpec } from '../../../stack/convert/wanted-spec';
-import type { PlanOptions } from '../../plan/plan';
+import type { StackContext } from '../../plan/context';
 
 /** True for the settings that `repositoryFitter` may rewrite. */
 const isFitted = ({ path: [key, part] }: FieldChange): boolean =>
   ['volumes', 'volume', 'command'].includes(String(key)) || part === 'placement';
 
 /** `changes` compare the fitted forms of a stack and of its base. */
-export function restoreWrittenChanges(changes: readonly ServiceChange[], options: PlanOptions): ServiceChange[] {
+export function restoreWrittenChanges(changes: readonly ServiceChange[], options: StackContext): ServiceChange[] {
   const { stack, loaded, unfitted: after, earlier, showValues = false } = options;
   const former = earlier?.stacks.find((old) => old.stack === stack);
   const before = former?.unfitted;

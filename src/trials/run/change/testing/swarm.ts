@@ -4,7 +4,7 @@ import { loadStack } from '../../../../stack/compose/load';
 import { deployStack } from '../../../../stack/deploy/deploy';
 import { readCluster } from '../../../../stack/snapshot/read-swarm';
 import { TrialCluster } from '../../../copy/trial-cluster';
-import type { PlanOptions } from '../../../plan/plan';
+import type { PlanOptions } from '../../../report/testing/planned';
 
 const read = async () => new Uint8Array();
 
