@@ -1,12 +1,23 @@
 // Every command and view finds each problem, with the same cause and at the same line, wherever its depth can see it.
 
+import fs from 'node:fs';
 import path from 'node:path';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { loadForDeployment } from '../src/deploy/load/load';
+import { stackFiles } from '../src/program/stack-files';
+import { deployStack } from '../src/stack/deploy/deploy';
 import { planForPage } from '../src/extension/analysis/model/plan';
 import { requestFor } from '../src/extension/analysis/model/request';
 import { rehearse } from '../src/extension/preview/model/rehearse';
 import { tryPreview } from '../src/extension/preview/model/try-preview';
+import { chaos } from '../src/program/chaos';
 import { check } from '../src/program/check';
+import { convert } from '../src/program/convert';
+import { deploy } from '../src/program/deploy/command';
+import { diff } from '../src/program/diff';
+import { dockerPlan } from '../src/program/docker-plan';
+import { test } from '../src/program/test';
+import { servedSwarm } from '../src/program/testing/served-swarm';
 import { connections } from '../src/program/connections/command';
 import { plan } from '../src/program/plan';
 import { projectDisk } from '../src/program/project';
@@ -152,6 +163,33 @@ function ofPlan(report: { connections: Found[]; objections: (Found & { level: st
   return harms.map(({ place }, index) => told({ code: failing[index]?.code, place }));
 }
 
+const statusOf = async (...args: Parameters<typeof run>) => (await run(...args)).status;
+
+/** Deploys the sound project, and gives the edited one to the commands that need a swarm. */
+async function statusesOnSwarm(folder: string, from: string, to: string) {
+  const { host, client } = await servedSwarm();
+  const shop = path.join(folder, 'shop/stack.yml');
+  const write = (edit: (text: string) => string) => {
+    for (const [name, text] of Object.entries(project)) fs.writeFileSync(path.join(folder, name), edit(text));
+  };
+
+  write((text) => text);
+  const site = { [path.join(folder, 'shop/site.conf')]: project['shop/site.conf'] };
+  for (const { ID } of await client.nodes.list()) await client.lab.storeFiles(ID, site);
+  for (const stack of ['edge', 'shop']) {
+    const { loaded, read } = await loadForDeployment([`${stack}/stack.yml`], { ...stackFiles, folder, env: {} });
+    await deployStack(client, loaded.config, { stack }, { read, out() {}, err() {} });
+  }
+  await client.lab.step({ milliseconds: 60_000 });
+
+  write((text) => text.replace(from, to));
+  return {
+    diff: await statusOf(diff, '--host', host, '--stack=shop', shop),
+    dockerPlan: await statusOf(dockerPlan, '--host', host, 'plan', '-c', shop, 'shop'),
+    deploy: await statusOf(deploy, '--host', host, '--yes', '--detach', '-c', shop, 'shop'),
+  };
+}
+
 async function answersFor(from: string, to: string) {
   const edited = Object.entries(project).map(([name, text]) => [name, text.replace(from, to)]);
   const folder = folderWith(Object.fromEntries(edited));
@@ -199,6 +237,7 @@ async function answersFor(from: string, to: string) {
     codes: (await analyse(opened, request)).stacks
       .flatMap((stack) => listedIn(planOf(stack)!).filter(({ problem }) => isBrokenConnection(problem)))
       .map(({ code }) => code),
+    statuses: await statusesOnSwarm(folder, from, to),
     runAll: [...(await rehearse(editor)).faults.keys()],
     doctor: (await connectionsIn({ cluster, host: nodeTimers })).tried.filter(isFailing).map(({ code }) => code),
   };
@@ -208,18 +247,91 @@ const forAll = (answers: object, wanted: string[]) =>
   Object.fromEntries(Object.keys(answers).map((key) => [key, wanted]));
 
 it('the sound project has no problem anywhere', async () => {
-  const { trials, rules, ...others } = await answersFor('', '');
+  const { trials, rules, statuses, ...others } = await answersFor('', '');
+  expect(statuses).toEqual({ diff: 0, dockerPlan: 0, deploy: 0 });
   for (const answers of [trials, rules, others]) expect(answers).toEqual(forAll(answers, []));
 });
 
 it.each(fileProblems)('%s', async (_, from, to, answer, ofCheck) => {
-  const { trials, rules, codes, runAll, doctor } = await answersFor(from, to);
+  const { trials, rules, codes, runAll, doctor, statuses } = await answersFor(from, to);
   const [cause, place = ''] = answer.split(' ');
 
   expect(trials).toEqual(forAll(trials, [answer]));
   expect(rules).toEqual(forAll(rules, ofCheck ? [`${ofCheck} ${place}`] : []));
   if (ofCheck) expect(codes).toContain(ofCheck);
   expect(runAll).toHaveLength(1);
+  // A deployment doesn't send a bound file.
+  const status = place.startsWith('site.conf') ? 0 : 1;
+  expect(statuses).toEqual({ diff: status, dockerPlan: status, deploy: status });
   // A running swarm doesn't show the files on its nodes, and its own network may have a host that no stack has.
   expect(doctor).toEqual(place.startsWith('site.conf') || cause === 'unknown-name' ? [] : [cause]);
+});
+
+describe('every command reads a stack alike', () => {
+  const scenario = 'stacks: {shop: stack.yml}\ntests: {runs: {steps: [{deploy: shop}]}}';
+  const lenient = ['--for=10s', '--allow-down=1h', '--allow-failed=1'];
+
+  /** The swarm already has the objects that the stacks need, with their real contents. */
+  async function statusesOf(folder: string) {
+    const { host, client } = await servedSwarm();
+    await client.configs.create({ Name: 'main', Data: btoa('events {}') });
+    const file = path.join(folder, 'stack.yml');
+    fs.writeFileSync(path.join(folder, 'a.swarmtest.yml'), scenario);
+
+    return {
+      check: await statusOf(check, file),
+      plan: await statusOf(plan, '--stack=shop', file),
+      connections: await statusOf(connections, '--stack=shop', file),
+      chaos: await statusOf(chaos, '--stack=shop', ...lenient, file),
+      test: await statusOf(test, path.join(folder, 'a.swarmtest.yml')),
+      convert: await statusOf(convert, '-f', file, '-o', path.join(folder, 'converted.yml')),
+      dockerPlan: await statusOf(dockerPlan, '--host', host, 'plan', '-c', file, 'shop'),
+      deploy: await statusOf(deploy, '--host', host, '--yes', '--detach', '-c', file, 'shop'),
+      diff: await statusOf(diff, '--host', host, '--stack=shop', file),
+    };
+  }
+
+  const passing = {
+    check: 0,
+    plan: 0,
+    connections: 0,
+    chaos: 0,
+    test: 0,
+    convert: 0,
+    dockerPlan: 0,
+    deploy: 0,
+    diff: 0,
+  };
+  const stackOf = (web: object, more = {}) => ({ 'stack.yml': JSON.stringify({ services: { web }, ...more }) });
+  const withConfig = { image: 'nginx:1.27', configs: [{ source: 'main', target: '/etc/nginx/nginx.conf' }] };
+
+  it.each<[string, Record<string, string>, Partial<typeof passing>]>([
+    ['a plain stack', stackOf({ image: 'nginx:1.27' }), {}],
+    [
+      'a config whose contents a copy has to invent',
+      stackOf(withConfig, { configs: { main: { external: true } } }),
+      {},
+    ],
+    [
+      'a config whose real contents stop the service',
+      { ...stackOf(withConfig, { configs: { main: { file: 'main.conf' } } }), 'main.conf': '# empty' },
+      { plan: 1, chaos: 1, test: 1, convert: 1, dockerPlan: 1, deploy: 1, diff: 1 },
+    ],
+    [
+      'a key that Docker refuses, and that convert leaves out',
+      stackOf({ image: 'nginx:1.27', prots: [] }),
+      { check: 1, plan: 1, test: 1, dockerPlan: 1, deploy: 1, connections: 2, chaos: 2, diff: 2 },
+    ],
+  ])('%s', async (_, files, failing) => {
+    expect(await statusesOf(folderWith(files))).toEqual({ ...passing, ...failing });
+  });
+
+  it('a converted stack, whose variables only Swarmscope computes', async () => {
+    const compose = 'services: {web: {image: "nginx:1.27", env_file: web.env, restart: always}}';
+    const folder = folderWith({ 'compose.yml': compose, 'web.env': 'GREETING="hello world"\n' });
+    await run(convert, '-f', path.join(folder, 'compose.yml'), '-o', path.join(folder, 'stack.yml'));
+
+    // Docker and Compose don't get those variables.
+    expect(await statusesOf(folder)).toEqual({ ...passing, dockerPlan: 1, convert: 2 });
+  });
 });
