@@ -31,7 +31,6 @@ export interface Request {
   /** The project file's settings for the chosen swarm. */
   readonly settings: SwarmSettings;
   readonly stacks: readonly StatedStack[];
-  readonly projectFile: string | undefined;
 }
 
 /** Thrown if neither the arguments nor the project file say something that a deployment needs. */
@@ -53,7 +52,7 @@ export async function readRequest(args: Arguments, disk: ProjectDisk): Promise<R
   const project = await findProject(args, disk);
   const swarm = chooseSwarm(args, project);
   const stacks = chooseStacks(args, project, swarm);
-  return { settings: settingsOf(args, project, swarm), stacks, projectFile: project?.path };
+  return { settings: settingsOf(args, project, swarm), stacks };
 }
 
 /** The swarm of a project file that a command is about. */

@@ -2,6 +2,8 @@ import { version } from '../../package.json';
 import type { EngineClient } from '../client/engine-client';
 import { listDockerContexts } from '../client/node/docker-contexts';
 import { stackLabel } from '../stack';
+import type { Flag } from '../terminal/docker/command';
+import { parseArguments, UnknownFlag } from '../terminal/docker/flags/parse';
 import { optionRow, twoColumns } from './options/help';
 import { suggestOption } from './options/read';
 import { commands } from './options/table';
@@ -72,57 +74,43 @@ export async function dockerPlan(args: readonly string[]): Promise<number> {
   return run(own, place);
 }
 
-async function run(given: readonly string[], place: SwarmLocation): Promise<number> {
-  const args = [...given];
-  const switches = new Set<string>();
-  const files: string[] = [];
-  const passed: string[] = [];
-  const stacks: string[] = [];
-  const fail = (message: string): number => {
-    process.stderr.write(
-      `${message}\n\nUsage:  docker plan [OPTIONS] STACK\n\nRun 'docker plan --help' for more information\n`,
-    );
-    return 1;
-  };
-  for (let at = 0; at < args.length; at++) {
-    const word = args[at]!;
-    if (word === '--') {
-      stacks.push(...args.slice(at + 1));
-      break;
-    }
-    if (!word.startsWith('-') || word === '-') {
-      stacks.push(word);
-      continue;
-    }
-    const [, name = '', inline] = /^--([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
-    const short = name === '' ? word[1] : undefined;
-    const flag = flags.find((candidate) => (short === undefined ? candidate.name === name : candidate.short === short));
-    if (!flag)
-      return fail(
-        short === undefined
-          ? `unknown flag: --${name}${suggestOption(name, planFlags)}`
-          : `unknown shorthand flag: '${short}' in ${word}`,
-      );
-    if (!flag.value) {
-      const rest = short === undefined ? '' : word.slice(2);
-      // Short flags may be combined: -qc FILE.
-      if (/^[^=]/.test(rest)) args.splice(at + 1, 0, `-${rest}`);
-      const state = inline ?? (rest.startsWith('=') ? rest.slice(1) : 'true');
-      if (!/^([01tf]|true|false)$/i.test(state)) return fail(`invalid argument "${state}" for "--${flag.name}" flag`);
-      if (/^[1t]/i.test(state) && !(flag.name in ignoredFlags)) switches.add(`--${flag.name}`);
-      else switches.delete(`--${flag.name}`);
-      continue;
-    }
-    const value = inline ?? (short !== undefined && word.length > 2 ? word.slice(2).replace(/^=/, '') : args[++at]);
-    if (value === undefined) return fail(`flag needs an argument: ${word}`);
-    if (flag.name === 'compose-file') files.push(...value.split(','));
-    else passed.push(`--${flag.name}`, value);
-  }
-  const [stack, ...more] = stacks;
+const forParser: Flag[] = flags.map(({ name, short, value, text }) => ({
+  name,
+  short,
+  type: value ? (name === 'compose-file' ? 'strings' : 'stringArray') : undefined,
+  usage: text,
+  hidden: false,
+  needs: {},
+}));
+
+function fail(message: string): number {
+  process.stderr.write(
+    `${message}\n\nUsage:  docker plan [OPTIONS] STACK\n\nRun 'docker plan --help' for more information\n`,
+  );
+  return 1;
+}
+
+async function run(args: readonly string[], place: SwarmLocation): Promise<number> {
+  const noFiles = { env: {}, cwd: '', readText: async () => '' };
+  const options = { command: 'plan', flags: forParser, verbatim: false, place: noFiles, warn() {} };
+  const parsed = await parseArguments(args, options).catch((error: Error) => error);
+  if (parsed instanceof Error)
+    return fail(parsed.message + (parsed instanceof UnknownFlag ? suggestOption(parsed.flag, planFlags) : ''));
+
+  const { values, operands } = parsed;
+  const [stack, ...more] = operands;
+  const files = values.all('compose-file');
   if (stack === undefined || more.length > 0) return fail("'docker plan' requires 1 argument");
   if (files.length === 0) return fail('Specify a Compose file (with --compose-file)');
+
+  const passed = flags
+    .filter(({ name }) => name !== 'compose-file' && !(name in ignoredFlags))
+    .flatMap(({ name, value }) => {
+      if (value) return values.all(name).map((text) => `--${name}=${text}`);
+      return values.is(name) ? `--${name}` : [];
+    });
   const named = place.host === undefined ? ['--context', place.context ?? (await current())] : ['--host', place.host];
-  return planWithoutProject([...named, '--stack', stack, ...passed, ...switches, '--', ...files]);
+  return planWithoutProject([...named, '--stack', stack, ...passed, '--', ...files]);
 }
 
 async function current(): Promise<string> {

@@ -163,6 +163,8 @@ describe('commands that connect to a running swarm', () => {
     expect(await dockerPlan(['--log-level', 'info', 'plan', '-c', stack, '--detailed-exitcode', 'shop'])).toBe(2);
     expect(out).toContain('deploy.replicas: 2 → 1');
     expect(await dockerPlan(['plan', '-c', stack])).toBe(1);
+    expect(await dockerPlan(['plan', '-c', stack, '--prun', 'shop'])).toBe(1);
+    expect(await dockerPlan(['plan', '-c', stack, '--format', 'json', '--detailed-exitcode=false', 'shop'])).toBe(0);
     const ofDeploy = ['--detach=false', '--prune=false', '--with-registry-auth', '--resolve-image', 'never', '-dqc'];
     expect(await dockerPlan(['plan', ...ofDeploy, stack, 'shop'])).toBe(0);
     out = '';

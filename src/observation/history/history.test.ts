@@ -6,6 +6,7 @@ import { checked, image, oneShot, restart, serviceOf, slotAt, swarmAt, taskOf } 
 import type { Observation } from '../observation';
 import { historyOf } from '.';
 import { withMemory } from './memory';
+import { hasSpec } from './tasks';
 
 /** Reads tasks from a text such as `old shutdown 0 60, 1 60 61`: the state or exit code, the creation and the change. */
 function read(text: string, now: number, facts: ServiceFacts = {}, name = 'app') {
@@ -17,8 +18,9 @@ function read(text: string, now: number, facts: ServiceFacts = {}, name = 'app')
     return taskOf(service, end, Number(created), Number(changed), { Spec });
   });
   const swarm = swarmAt(now, [service], tasks);
+  const history = historyOf(service, tasks, swarm);
   return {
-    record: historyOf(service, tasks, swarm).ofSpec(service.Spec.TaskTemplate),
+    record: history.recordOf(history.tasks.filter((task) => hasSpec(task, service.Spec.TaskTemplate))),
     state: stateOf(service, tasks, swarm),
   };
 }

@@ -1,5 +1,5 @@
 // The one reading of a service's tasks. The state of a service, the fixes, the wait and the copies of a swarm all use it.
-import type { Service, Task, TaskSpec } from '../../api';
+import type { Service, Task } from '../../api';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import { hasHealthCheck, minute, restartDelayOf, restartsAfterSuccess, taskLifetime } from '../ends';
 import type { Observation } from '../observation';
@@ -94,11 +94,6 @@ class History {
       this.#runs.set(task.ID, run);
     }
     return run;
-  }
-
-  /** Returns what the tasks of one spec have done. */
-  ofSpec(spec: TaskSpec): TrackRecord {
-    return this.recordOf(this.tasks.filter((task) => hasSpec(task, spec)));
   }
 
   /** Returns what some of the tasks have done. */

@@ -79,8 +79,6 @@ const swarmSchema = documented(
   { id: 'swarm' },
 );
 
-export type SwarmEntry = z.output<typeof swarmSchema>;
-
 const stackOrFiles = z.union([stackSchema, paths]);
 
 export type StackEntry = z.output<typeof stackOrFiles>;

@@ -18,8 +18,12 @@ export interface ParseOptions {
 export interface Parsed {
   readonly values: FlagValues;
   readonly operands: string[];
-  /** The number of operands before `--`. Undefined if there is no `--`. */
-  readonly beforeDashes: number | undefined;
+}
+
+export class UnknownFlag extends Error {
+  constructor(readonly flag: string) {
+    super(`unknown flag: --${flag}`);
+  }
 }
 
 const help: Flag = { name: 'help', usage: 'Print usage', hidden: true, needs: {} };
@@ -47,7 +51,7 @@ export async function parseArguments(args: readonly string[], options: ParseOpti
     if (/^[-=]/.test(body)) throw new Error(`bad flag syntax: ${arg}`);
     const [, name = body, given] = /^([^=]*)=(.*)$/s.exec(body) ?? [];
     const flag = find((one) => one.name === name);
-    if (!flag) throw new Error(`unknown flag: --${name}`);
+    if (!flag) throw new UnknownFlag(name);
     if (given !== undefined) return set(flag, given);
     if (flag.type === undefined) return set(flag, 'true');
     const next = rest.shift();
@@ -81,12 +85,12 @@ export async function parseArguments(args: readonly string[], options: ParseOpti
 
   while (rest.length > 0) {
     const arg = rest.shift()!;
-    if (arg === '--') return { values, operands: [...operands, ...rest], beforeDashes: operands.length };
+    if (arg === '--') return { values, operands: [...operands, ...rest] };
     if (arg.length < 2 || !arg.startsWith('-')) {
       operands.push(arg);
-      if (options.verbatim) return { values, operands: [...operands, ...rest], beforeDashes: undefined };
+      if (options.verbatim) return { values, operands: [...operands, ...rest] };
     } else if (arg.startsWith('--')) await long(arg);
     else await short(arg);
   }
-  return { values, operands, beforeDashes: undefined };
+  return { values, operands };
 }

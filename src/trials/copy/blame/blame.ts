@@ -1,8 +1,6 @@
 // Decides whether a failure in a copy may rest on something that we invented. If it does, it is only "not checked".
 
 import { containsWords } from '../../../formats/word-search';
-import type { DataRisk } from './data';
-import { restsOnNodes } from './data';
 import type { Invention } from './invention';
 import type { Refusal } from './refusal';
 import { blameByRetry, blameByText } from './refusal';
@@ -11,8 +9,6 @@ import { blameTask } from './task';
 
 export type SeenFailure =
   | ({ readonly kind: 'task' } & FailedTask)
-  /** A change leaves data behind. */
-  | ({ readonly kind: 'data' } & DataRisk)
   /** A task finds no node. `message` is the scheduler's. */
   | { readonly kind: 'placement'; readonly message: string }
   /** `facts` are the names, ports, URLs and passwords that the connection's cause is about. */
@@ -25,7 +21,6 @@ const constraintSeparator = /[\s=!:]+|node\.labels\./;
 /** Returns the invention without which the failure may not happen, or undefined if the failure is certain. */
 export function findInventionBehind(failure: SeenFailure, inventions: readonly Invention[]): Invention | undefined {
   if (failure.kind === 'task') return blameTask(failure, inventions);
-  if (failure.kind === 'data') return inventions.find(({ kind }) => kind === 'nodes' && restsOnNodes(failure));
 
   return inventions.find((invention) => {
     if (invention.kind !== 'value') return false;

@@ -1,6 +1,5 @@
 // The things that a copy makes up, because the real ones can't be read.
 import type { Message } from '../../../formats/message';
-import { say } from '../../../formats/message';
 
 /** `what` names the real thing, as in "the real config main". */
 export type Invention = { readonly what: Message } & (
@@ -10,10 +9,6 @@ export type Invention = { readonly what: Message } & (
   /** An example value. `path` leads to its place in the service, and starts with a key such as `command`. */
   | { readonly kind: 'value'; readonly value: string; readonly path: readonly string[] }
   | { readonly kind: 'variables' }
-  /** The nodes of an invented swarm, with their labels and the tasks that each has got. */
-  | { readonly kind: 'nodes' }
 );
 
 export type ExampleValue = Extract<Invention, { readonly kind: 'value' }>;
-
-export const inventedNodes: Invention = { kind: 'nodes', what: say('nodes') };

@@ -70,7 +70,7 @@ const accessError = /permission denied|read-only file system|invalid mount/i;
 
 function isNamedInError(invention: Invention, { end, image }: FailedTask): boolean {
   const { output, deniedFile } = end;
-  if (invention.kind === 'variables' || invention.kind === 'nodes') return false;
+  if (invention.kind === 'variables') return false;
   if (invention.kind === 'value') return quotesValue(output, invention.value);
 
   // The copy gives a node's folder to root, but the real one may have any owner and mode.
@@ -88,8 +88,6 @@ const settingsPath = /\/etc\/|conf|^\/docker-entrypoint|\.(?:cnf|cfg|ini|ya?ml|t
 
 /** True if the program that failed reads an invention, and its error shows no other cause. */
 function isRead(invention: Invention, task: FailedTask): boolean {
-  if (invention.kind === 'nodes') return false;
-
   const { container, image, end } = task;
   const missing = missingProgramIn(end);
   const isMissing = missing !== undefined;
