@@ -28,7 +28,7 @@ export const themes = {
 const builtIn = [
   ...['theme-defaults', 'theme-modern-icons', 'theme-seti'],
   ...['diff', 'docker', 'dotenv', 'json', 'log', 'markdown-basics', 'shellscript', 'yaml'],
-  ...['markdown-language-features', 'media-preview', 'notebook-renderers'],
+  ...['markdown-language-features', 'notebook-renderers'],
 ];
 
 export class Workbench {
