@@ -1,5 +1,3 @@
-import { escapeRegExp } from 'es-toolkit/string';
-
 /** Decides which files `.dockerignore` excludes from a build context. */
 export class IgnoreList {
   readonly #patterns: readonly { readonly keep: boolean; readonly test: RegExp; readonly start: string | undefined }[];
@@ -58,7 +56,7 @@ function patternOf(pattern: string): RegExp {
     if (word === '*') return '[^/]*';
     if (word === '?') return '[^/]';
     if (word.startsWith('[') && word.length > 2) return word;
-    return escapeRegExp(word.startsWith('\\') ? word.slice(1) : word);
+    return RegExp.escape(word.startsWith('\\') ? word.slice(1) : word);
   });
   return new RegExp(`^${source.join('')}$`);
 }

@@ -1,5 +1,4 @@
 // A swarm gives no task a fixed address. Those who use one get the service's name, if a name can stand there.
-import { escapeRegExp } from 'es-toolkit/string';
 import { say } from '../formats/message';
 import { addAlias } from '../stack/fixes/networks';
 import { relativePath } from '../stack/project/disk';
@@ -23,7 +22,7 @@ const beforeHost = /(?::\/\/|@|(?:host|hostname|server|addr|address)["']?[= ])$/
 const port = /^:\d/;
 const hostEntry = /^([^:=]+)[:=](.*)$/;
 
-const patternFor = (address: string) => new RegExp(`(?<![\\w.])${escapeRegExp(address)}(?!\\w|\\.\\d)`, 'g');
+const patternFor = (address: string) => new RegExp(`(?<![\\w.])${RegExp.escape(address)}(?!\\w|\\.\\d)`, 'g');
 const mentions = (text: string, address: string): boolean => patternFor(address).test(text);
 
 export async function followAddresses(draft: Draft): Promise<void> {

@@ -1,4 +1,3 @@
-import { escapeRegExp } from 'es-toolkit/string';
 import { parsePath } from '../../simulation/daemon/guests/http';
 import { askedHost, askedPath } from '../../simulation/daemon/guests/site';
 import type { HttpRequest } from '../../simulation/unix';
@@ -19,7 +18,7 @@ export const matchesSiteHost = (wanted: string, host: string): boolean =>
 
 /** Returns true if a text matches a wildcard pattern, such as `/api/*` or `*.css`. */
 export const matchesWildcards = (wanted: string, text: string): boolean =>
-  new RegExp(`^${wanted.split(/\*+/).map(escapeRegExp).join('.*')}$`).test(text);
+  new RegExp(`^${wanted.split(/\*+/).map(RegExp.escape).join('.*')}$`).test(text);
 
 const privateRanges = ['10.0.0.0/8', '127.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16'];
 

@@ -1,4 +1,3 @@
-import { escapeRegExp } from 'es-toolkit/string';
 import { nginxFormsOf } from '../../formats/proxies/nginx/table';
 import type { Files } from '../../simulation/unix/files';
 import { normalizePath } from '../../simulation/unix/files/file-system';
@@ -164,13 +163,8 @@ function included(files: Readable, pattern: string): readonly string[] {
   // A missing include file is skipped: the real image is assumed to have it, with no relevant directives.
   if (!path.includes('*')) return files.read(path) === undefined ? [] : [path];
   const folder = path.slice(0, path.lastIndexOf('/'));
-  const test = new RegExp(
-    `^${path
-      .slice(folder.length + 1)
-      .split('*')
-      .map(escapeRegExp)
-      .join('.*')}$`,
-  );
+  const pieces = path.slice(folder.length + 1).split('*');
+  const test = new RegExp(`^${pieces.map(RegExp.escape).join('.*')}$`);
   if (!files.isFolder(folder)) return [];
   return files
     .list(folder)

@@ -1,6 +1,5 @@
 // nginx's built-in pages, and the headers that it adds to responses.
 
-import { escapeRegExp } from 'es-toolkit/string';
 import type { HttpReply } from '../../simulation/daemon/guest';
 import type { Process } from '../../simulation/unix';
 import { httpDate, statusText } from '../../simulation/unix/programs/http/http-client';
@@ -54,7 +53,7 @@ function filtered(process: Process, question: Question, scope: Scope, { body, he
   const flags = directiveArguments(scope, 'sub_filter_once')?.[0] === 'off' ? 'gi' : 'i';
   return inheritedDirectives(scope, 'sub_filter').reduce((text, { args }) => {
     const [old = '', next = ''] = args.map((word) => expandNginxVariables(word, question, process));
-    return old ? text.replace(new RegExp(escapeRegExp(old), flags), () => next) : text;
+    return old ? text.replace(new RegExp(RegExp.escape(old), flags), () => next) : text;
   }, body);
 }
 

@@ -1,5 +1,4 @@
 // Finds the characters that a correction replaces, in the settings of a spec or in the source text of a file.
-import { escapeRegExp } from 'es-toolkit/string';
 import { placeName } from '../../formats/place';
 import type { Correction, TextEdit } from '../../problems/fix';
 
@@ -30,7 +29,7 @@ export function correctSettings<S extends Setting>(step: Correction, settings: r
 
 /** In `postgres://db:secret@db/db`, only the word behind the @ is the host. A word behind a slash is part of a path. */
 function nameWays<S extends Setting>({ from, to }: Correction, own: readonly S[]) {
-  const name = `${escapeRegExp(from)}${wordEnd}(?!://|=)`;
+  const name = `${RegExp.escape(from)}${wordEnd}(?!://|=)`;
   const word = `(?:${wordStart}(?<!/)|(?<=tasks\\.))${name}`;
   const patterns = [`(?<=@(?:tasks\\.)?)${name}`, `(?<=//(?:tasks\\.)?)${name}|${word}(?=:\\d)`, word];
   return patterns.map((pattern) => replaced(own, pattern, to));
@@ -44,11 +43,11 @@ function portWays<S extends Setting>({ host = '', from, to, place }: Correction,
   const nearest = replaced(siblings, number, to).sort((a, b) => likeness(b.setting) - likeness(a.setting));
 
   return [
-    replaced(own, `(?<=${wordStart}${escapeRegExp(host)}:)${from}(?!\\w)`, to),
+    replaced(own, `(?<=${wordStart}${RegExp.escape(host)}:)${from}(?!\\w)`, to),
     replaced(own, number, to),
     nearest.slice(0, 1),
     // A URL without a port has the port of its scheme.
-    replaced(own, `(?<=(?://|@)${escapeRegExp(host)})(?![\\w.:-])`, `:${to}`),
+    replaced(own, `(?<=(?://|@)${RegExp.escape(host)})(?![\\w.:-])`, `:${to}`),
   ];
 }
 

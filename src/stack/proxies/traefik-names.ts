@@ -1,5 +1,4 @@
 // The routers, services, middlewares, entry points and resolvers that a project defines for Traefik.
-import { escapeRegExp } from 'es-toolkit/string';
 import { isAtOrBelow } from '../../formats/paths';
 import type { TraefikEntry } from '../../formats/proxies/traefik/faults';
 import { isTomlFile, traefikFileName } from '../../formats/proxies/traefik/file';
@@ -115,7 +114,7 @@ function rangeInYaml(text: string, section: string, name: string): TextRange {
 }
 
 function rangeInToml(text: string, section: string, name: string): TextRange {
-  const start = text.search(new RegExp(`(?<=${section}\\.["']?)${escapeRegExp(name)}(?![\\w-])`));
+  const start = text.search(new RegExp(`(?<=${section}\\.["']?)${RegExp.escape(name)}(?![\\w-])`));
   return start < 0 ? { start: 0, end: 0 } : { start, end: start + name.length };
 }
 

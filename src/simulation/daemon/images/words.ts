@@ -1,4 +1,5 @@
 import { DaemonError } from '../../../api/errors';
+import { translateWildcards } from '../../../formats/wildcards';
 import { removeFitting } from '../../unix/shell/expansion/pattern';
 
 /** Parses the words of a Dockerfile, with their quotes, backslashes and variables. */
@@ -29,10 +30,7 @@ function read(text: string, pattern: RegExp, variables: Variables): string {
       return removeFitting(value ?? '', word, operator.startsWith('#') ? 'prefix' : 'suffix', operator.length > 1);
     if (operator.startsWith('/')) {
       const [old = '', fresh = ''] = word.split(/(?<!\\)\/(.*)/s).map((part) => expandWord(part, variables));
-      const fitting = old
-        .replace(/[.+^${}()|[\]\\]/g, '\\$&')
-        .replaceAll('?', '.')
-        .replaceAll('*', '.*');
+      const fitting = translateWildcards(old);
       return (value ?? '').replace(new RegExp(fitting, operator === '//' ? 'g' : ''), () => fresh);
     }
     const isSet = value !== undefined && (value !== '' || !operator.startsWith(':'));

@@ -1,4 +1,3 @@
-import { escapeRegExp } from 'es-toolkit/string';
 import type { ServiceSpec } from '../../../api';
 import type { StoredService } from '../../swarm/objects';
 import type { Store } from '../../swarm/store';
@@ -25,7 +24,7 @@ export function mentionsServicePort(store: Store, serviceID: string, port: numbe
   if (!service) return false;
   if (Object.values(service.Spec.Labels ?? {}).some((value) => new RegExp(`(?<!\\d)${port}(?!\\d)`).test(value)))
     return true;
-  const names = namesOf(service.Spec).map(escapeRegExp).join('|');
+  const names = namesOf(service.Spec).map(RegExp.escape).join('|');
   const place = new RegExp(`(?<![\\w-])(?:tasks\\.)?(?:${names}):${port}(?!\\d)`);
   const publishes = (other: StoredService) =>
     other.Spec.EndpointSpec?.Ports?.some(({ TargetPort }) => TargetPort === port) &&

@@ -1,5 +1,6 @@
 import { allArchitectures, listFilters, manifestPlatform } from '../../../api';
 import { strconvError } from '../../../formats/template/literals';
+import { translateWildcards } from '../../../formats/wildcards';
 import type { Daemon, LocalImage } from '../../daemon';
 import { DaemonError, indexSize, parseReference, sharedSizes, withTag } from '../../daemon';
 import descriptions from '../../daemon/images/catalogue/hub-descriptions.json';
@@ -31,12 +32,7 @@ function isPattern(text: string): boolean {
 
 /** Matches a name against a `reference` filter such as `alp*`, `alpine` or `alpine:3`. */
 function nameFits(name: string, wanted: string): boolean {
-  const pattern = new RegExp(
-    `^${wanted
-      .replace(/[.+^${}()|[\]\\]/g, '\\$&')
-      .replace(/\*/g, '[^/]*')
-      .replace(/\?/g, '[^/]')}$`,
-  );
+  const pattern = new RegExp(`^${translateWildcards(wanted, '[^/]')}$`);
   return pattern.test(name) || pattern.test(name.replace(/(?:@.*|:[^/]*)$/, ''));
 }
 

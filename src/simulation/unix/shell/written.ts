@@ -1,4 +1,3 @@
-import { escapeRegExp } from 'es-toolkit/string';
 import type { Arithmetic, Parameter, Redirection, ScriptNode, SimpleCommandNode, WordNode, WordPart } from './syntax';
 
 /** Reconstructs a word's source text from its parsed parts, as closely as possible. */
@@ -10,7 +9,8 @@ export function wordText({ parts }: WordNode): string {
  * Finds the script's exact spelling of a `wordText` result, because the parser doesn't distinguish `${A}` from `$A`.
  */
 export function asInScript(text: string, script = ''): string {
-  const pattern = escapeRegExp(text).replace(/\\\$(\w+)/g, '\\$(?:$1|\\{$1\\})');
+  const parts = text.split(/\$(\w+)/);
+  const pattern = parts.map((part, at) => (at % 2 ? `\\$(?:${part}|\\{${part}\\})` : RegExp.escape(part))).join('');
   return new RegExp(pattern).exec(script)?.[0] ?? text;
 }
 

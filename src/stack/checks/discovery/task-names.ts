@@ -1,5 +1,3 @@
-import { escapeRegExp } from 'es-toolkit/string';
-
 /**
  * Returns true if a name matches a service's `hostname`, which may be a template such as `kafka-{{.Task.Slot}}`
  * (DISC-50).
@@ -13,8 +11,8 @@ export function isHostname(
   const pattern = parts.map((part, index) => {
     const field = /^\{\{\s*(.*?)\s*\}\}$/.exec(part)?.[1];
     if (field === '.Task.Slot' && parts.indexOf(part) === index) return '(?<slot>\\d+)';
-    if (field === '.Service.Name' && service.name !== undefined) return escapeRegExp(service.name);
-    return field === undefined ? escapeRegExp(part) : '[\\w.-]+';
+    if (field === '.Service.Name' && service.name !== undefined) return RegExp.escape(service.name);
+    return field === undefined ? RegExp.escape(part) : '[\\w.-]+';
   });
   const match = new RegExp(`^${pattern.join('')}$`, 'i').exec(asked);
   const slot = Number(match?.groups?.slot ?? 1);

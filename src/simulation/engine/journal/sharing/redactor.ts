@@ -1,4 +1,3 @@
-import { escapeRegExp } from 'es-toolkit/string';
 import type { Hide } from '../../../../formats/credentials';
 import { bytesOf } from '../../../../formats/octets';
 import { percentDecoded } from '../../../../formats/percent';
@@ -81,7 +80,7 @@ export class Redactor {
 
   close(): void {
     const all = [...this.#standIns.keys()].sort((a, b) => b.length - a.length);
-    const short = all.filter(({ length }) => length <= longest).map(escapeRegExp);
+    const short = all.filter(({ length }) => length <= longest).map(RegExp.escape);
     this.#long = all.filter(({ length }) => length > longest);
     if (short.length > 0) this.#short = new RegExp(short.join('|'), 'g');
   }

@@ -1,3 +1,4 @@
+import { translateWildcards } from '../../../../formats/wildcards';
 import { keepFacts } from '../../files';
 import { normalizePath } from '../../files/file-system';
 import type { Process, Program } from '../../process';
@@ -22,12 +23,11 @@ const unknown =
  */
 function isExcluded(path: string, patterns: readonly string[]): boolean {
   return patterns.some((pattern) => {
-    const text = pattern
-      .replace(/\/$/, '')
-      .replace(/[.+^${}()|[\]\\]/g, '\\$&')
-      .replaceAll('*', '.*')
-      .replaceAll('?', '.');
-    return new RegExp(text.startsWith('/') ? `^${text.slice(1)}(?:/|$)` : `(?:^|/)${text}(?:/|$)`).test(path);
+    const name = pattern.replace(/\/$/, '');
+    const source = name.startsWith('/')
+      ? `^${translateWildcards(name.slice(1))}`
+      : `(?:^|/)${translateWildcards(name)}`;
+    return new RegExp(`${source}(?:/|$)`).test(path);
   });
 }
 
