@@ -1,4 +1,3 @@
-import { escapeRegExp } from 'es-toolkit/string';
 import type { SettingFault, TraefikEntry } from '../../formats/proxies/traefik/faults';
 import { traefikFaults } from '../../formats/proxies/traefik/faults';
 import { traefikLabelPrefix } from '../../formats/proxies/traefik/labels';
@@ -179,7 +178,7 @@ function checkStatic(view: StackView, report: Report, setup: TraefikSetup): void
 /** Finds a flag in a command, which is a list or one text. */
 function pairOfFlag(stack: StackView, service: string, [key, value]: ListedEntry): Pair {
   const command = ['services', service, 'command'];
-  const flag = new RegExp(`(?<=(?:^|[\\s"'])--?)${escapeRegExp(key)}(?![\\w.])`);
+  const flag = new RegExp(`(?<=(?:^|[\\s"'])--?)${RegExp.escape(key)}(?![\\w.])`);
 
   for (const view of stack.layers.toReversed()) {
     const written = view.at(command);
