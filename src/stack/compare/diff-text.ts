@@ -26,7 +26,7 @@ export function diffText(changes: readonly ServiceChange[], { sources }: LoadedS
     if (change === 'create') lines.push(`${place(path)}: ${path.join('.')}`, '+ the service, which doesn’t run');
     if (change === 'remove')
       lines.push(`${place(path)}: ${path.join('.')}`, '- the service, which the file doesn’t have');
-    for (const [at, values] of byPath(fields)) {
+    for (const [at, values] of Map.groupBy(fields, ({ path }) => path.join('.'))) {
       const full = [...path, ...values[0]!.path];
       const written = (value: YamlValue) => formatValue(values[0]!.path, value) || full.at(-1);
       lines.push(`${place(full)}: ${at === '' ? path.join('.') : `${path.join('.')}.${at}`}`);
@@ -38,13 +38,4 @@ export function diffText(changes: readonly ServiceChange[], { sources }: LoadedS
     }
   }
   return `${lines.join('\n')}\n`;
-}
-
-function byPath(fields: ServiceChange['fields']): Map<string, ServiceChange['fields'][number][]> {
-  const groups = new Map<string, ServiceChange['fields'][number][]>();
-  for (const field of fields) {
-    const key = field.path.join('.');
-    groups.set(key, [...(groups.get(key) ?? []), field]);
-  }
-  return groups;
 }

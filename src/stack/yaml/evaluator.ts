@@ -121,13 +121,8 @@ export class YamlEvaluator {
     const names = new Set<unknown>();
     for (const { key } of entries) names.add(key.kind === 'scalar' ? key.text : key);
     if (names.size === entries.length) return false;
-    const keys = new Map<string, Node[]>();
-    for (const { key } of entries) {
-      if (key.kind !== 'scalar') continue;
-      const same = keys.get(key.text);
-      if (same) same.push(key);
-      else keys.set(key.text, [key]);
-    }
+    const scalars = entries.map(({ key }) => key).filter((key) => key.kind === 'scalar');
+    const keys = Map.groupBy(scalars, ({ text }) => text);
     let found = false;
     for (const [name, same] of keys) {
       for (const [index, first] of same.entries()) {

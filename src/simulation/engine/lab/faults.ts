@@ -193,13 +193,10 @@ export class Faults {
     const partitions = this.list().flatMap((fault) =>
       fault.kind === 'partition' && affectsPlane(fault.plane, plane) ? [fault.groups] : [],
     );
-    const bySides = new Map<string, string[]>();
-    for (const { name } of this.#cluster.engines) {
-      const sides = [...partitions.map((groups) => sideOf(groups, name)), ring(name)].join();
-      const group = bySides.get(sides);
-      if (group) group.push(name);
-      else bySides.set(sides, [name]);
-    }
+    const names = this.#cluster.engines.map(({ name }) => name);
+    const bySides = Map.groupBy(names, (name) =>
+      [...partitions.map((groups) => sideOf(groups, name)), ring(name)].join(),
+    );
     return [...bySides.values()];
   }
 

@@ -1,5 +1,5 @@
 import type { NetworkServiceInfo } from '../../../api';
-import type { NodeTableView, VisibleEntry } from '../records/endpoint-record';
+import type { NodeTableView } from '../records/endpoint-record';
 import type { EndpointTable } from '../records/endpoint-table';
 
 /**
@@ -13,14 +13,8 @@ export function overlayServiceDetails(
   markOf: (serviceID: string) => number,
   noAddress: string,
 ): Record<string, NetworkServiceInfo> {
-  const groups = new Map<string, VisibleEntry[]>();
-  for (const entry of table.entries.values()) {
-    const seen = tableView.see(entry);
-    if (!seen) continue;
-    const group = groups.get(seen.record.serviceName);
-    if (group) group.push(seen);
-    else groups.set(seen.record.serviceName, [seen]);
-  }
+  const visible = [...table.entries.values()].flatMap((entry) => tableView.see(entry) ?? []);
+  const groups = Map.groupBy(visible, ({ record }) => record.serviceName);
   const names = [...groups.keys()].sort();
   return Object.fromEntries(
     names.map((name) => {

@@ -210,15 +210,8 @@ export class Membership {
   }
 
   #groups(component: Int32Array | undefined, count: number): Map<number, number[]> {
-    const groups = new Map<number, number[]>();
-    for (let node = 0; node < count; node++) {
-      if (!this.isAlive(node)) continue;
-      const number = component?.[node] ?? 0;
-      const group = groups.get(number);
-      if (group) group.push(node);
-      else groups.set(number, [node]);
-    }
-    return groups;
+    const alive = Array.from({ length: count }, (_, node) => node).filter((node) => this.isAlive(node));
+    return Map.groupBy(alive, (node) => component?.[node] ?? 0);
   }
 
   #scheduleFailure(observers: readonly number[], target: number, before: number, now: Micros): void {

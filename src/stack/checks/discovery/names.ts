@@ -128,8 +128,8 @@ export class StackNames {
       if (isThere && isNear(start)) return start;
     }
     if (host.includes('.')) return undefined;
-    this.#plain ??= this.#groupBy(plain);
-    this.#digits ??= this.#groupBy(digits);
+    this.#plain ??= Map.groupBy(this.#resolvable.keys(), plain);
+    this.#digits ??= Map.groupBy(this.#resolvable.keys(), digits);
     const same = this.#plain.get(plain(host))?.find(isNear);
     return same ?? findMeantHost(host, (this.#digits.get(digits(host)) ?? []).filter(isNear));
   }
@@ -137,16 +137,6 @@ export class StackNames {
   /** Lazy indexes of the names by their stripped form, since a stack may have thousands of known and unknown names. */
   #plain: ReadonlyMap<string, readonly string[]> | undefined;
   #digits: ReadonlyMap<string, readonly string[]> | undefined;
-
-  #groupBy(keyOf: (name: string) => string): ReadonlyMap<string, readonly string[]> {
-    const groups = new Map<string, string[]>();
-    for (const name of this.#resolvable.keys()) {
-      const group = groups.get(keyOf(name));
-      if (group) group.push(name);
-      else groups.set(keyOf(name), [name]);
-    }
-    return groups;
-  }
 }
 
 const plain = (name: string) => name.replace(/[-_.]/g, '');

@@ -1,5 +1,4 @@
 // Folds the answers of many containers into a few rows.
-import { groupBy } from 'es-toolkit/array';
 import { byName } from '../../model/rows/rows';
 import type { AnswerRow, Client, Explanation } from '../protocol';
 import { topicOf } from './merge-causes';
@@ -32,7 +31,7 @@ const usualFirst = (a: readonly PlacedAnswer[], b: readonly PlacedAnswer[]): num
  * of its services gets a better or more common answer on another node. Such rows come first, and then the other failures.
  */
 export function foldAnswers(answers: readonly PlacedAnswer[]): AnswerRow[] {
-  const groups = Object.values(groupBy(answers, answerKey)).sort(usualFirst);
+  const groups = [...Map.groupBy(answers, answerKey).values()].sort(usualFirst);
   const seen = new Set<string>();
 
   const rows = groups.map((group): AnswerRow => {

@@ -1,6 +1,5 @@
 /** Explains why a DNS name doesn't resolve, and offers a fix for each cause. */
 
-import { groupBy } from 'es-toolkit/array';
 import type { Service, Trouble } from '../../../api';
 import { closestSpelling } from '../../../formats/spelling';
 import { shortList } from '../../../observation/swarm-problem';
@@ -31,8 +30,9 @@ export const lookUpNameFix = (name: string): Fix => ({ kind: 'ask', label: t('Lo
  */
 export function troubleCauses(troubles: readonly Trouble[] = []): Cause[] {
   const all = troubles.map((trouble) => ({ trouble, ...troubleText(trouble, t) }));
+  const byFix = Map.groupBy(all, ({ trouble, fix }) => `${trouble.kind} ${fix}`);
 
-  return Object.values(groupBy(all, ({ trouble, fix }) => `${trouble.kind} ${fix}`)).map((cases) => {
+  return [...byFix.values()].map((cases) => {
     const { trouble, cause, fix } = cases[0]!;
     const otherNodes = cases.slice(1).flatMap((one) => ('to' in one.trouble ? one.trouble.to : []));
     const text =

@@ -93,14 +93,8 @@ export class StackRows implements RowSource {
   }
 
   #stacks(): Map<string, Service[]> {
-    const stacks = new Map<string, Service[]>();
-    for (const service of this.model.objects.services.values()) {
-      const stack = stackNameOf(service);
-      if (!stack) continue;
-      const known = stacks.get(stack);
-      if (known) known.push(service);
-      else stacks.set(stack, [service]);
-    }
+    const stacks = Map.groupBy(this.model.objects.services.values(), (service) => stackNameOf(service) ?? '');
+    stacks.delete('');
     return stacks;
   }
 }
