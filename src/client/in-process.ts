@@ -29,8 +29,7 @@ export class InProcessTransport implements Transport {
     if (response.lasting && Array.isArray(response.json))
       return { status, headers: lowerCase(headers), body: await frozenCopies(response.json) };
     if (!response.stream) return { status, headers: lowerCase(headers), body: plainBody(response) };
-    const chunks: Uint8Array[] = [];
-    for await (const chunk of chunksOf(response, this.#signal(request))) chunks.push(chunk);
+    const chunks = await Array.fromAsync(chunksOf(response, this.#signal(request)));
     return { status, headers: lowerCase(headers), body: jsonOrText(chunks) };
   }
 

@@ -204,7 +204,6 @@ async function loadFormer(extension: vscode.Uri): Promise<FrozenModule> {
 
 /** Serializes a journal, including the blobs that its lines refer to. */
 async function bytesOf(lines: Lines, simulation: OpenSimulation | undefined): Promise<Uint8Array> {
-  const all: string[] = [];
-  for await (const line of simulation ? withBlobs(lines, simulation.live.blobs) : lines) all.push(line);
+  const all = await Array.fromAsync(simulation ? withBlobs(lines, simulation.live.blobs) : lines);
   return new TextEncoder().encode(`${all.join('\n')}\n`);
 }

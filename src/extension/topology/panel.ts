@@ -24,9 +24,9 @@ export class TopologyPanel implements vscode.Disposable {
   readonly #panel: vscode.WebviewPanel;
   readonly #host: TopologyHost;
   readonly #disposables: vscode.Disposable[];
+  readonly #loaded = Promise.withResolvers<void>();
   /** Resolves when the page has loaded. */
-  readonly shown: Promise<void>;
-  #isShown = (): void => {};
+  readonly shown = this.#loaded.promise;
   /**
    * True if the cluster's data was sent before the page's `ready` message. VS Code queues messages until a new page has
    * loaded.
@@ -36,9 +36,6 @@ export class TopologyPanel implements vscode.Disposable {
   constructor(app: App, panel: vscode.WebviewPanel) {
     this.#app = app;
     this.#panel = panel;
-    this.shown = new Promise((resolve) => {
-      this.#isShown = resolve;
-    });
     const { workspaceState, extensionUri } = app.context;
     const findRepair = repairFinders.get(app);
     this.#host = new TopologyHost(app, {
@@ -106,7 +103,7 @@ export class TopologyPanel implements vscode.Disposable {
   async #answer(message: FromPage): Promise<void> {
     switch (message.kind) {
       case 'ready':
-        this.#isShown();
+        this.#loaded.resolve();
         this.#updateTitle();
         if (!this.#isSent) this.#host.begin();
         this.#isSent = false;

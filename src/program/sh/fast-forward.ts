@@ -12,11 +12,9 @@ const stuckAfter = 500;
 export class FastForward {
   #stopped = false;
   #held = 0;
-  #signalLate!: () => void;
+  readonly #late = Promise.withResolvers<void>();
   /** Resolves when the script has exceeded its time limit or is stuck. */
-  readonly late = new Promise<void>((resolve) => {
-    this.#signalLate = resolve;
-  });
+  readonly late = this.#late.promise;
 
   /** `limit` is in microseconds of virtual time. */
   constructor(
@@ -49,7 +47,7 @@ export class FastForward {
       // No event is due, but the script may be waiting for the real disk or the user's input, so give it time.
       if (this.work() !== done) still = 0;
       done = this.work();
-      if (++still === stuckAfter) this.#signalLate();
+      if (++still === stuckAfter) this.#late.resolve();
       await new Promise<void>((resolve) => void live.host.schedule(1, resolve));
     }
   }

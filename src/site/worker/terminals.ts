@@ -36,11 +36,9 @@ export class Terminals {
   readonly #userFiles: UserFiles;
   readonly #history = new History();
   readonly #shells = new Map<string, ShellSession>();
-  #opened: (shell: ShellSession) => void = () => {};
+  readonly #first = Promise.withResolvers<ShellSession>();
   /** The shell of the terminal that the page opens first. */
-  readonly first = new Promise<ShellSession>((resolve) => {
-    this.#opened = resolve;
-  });
+  readonly first = this.#first.promise;
 
   constructor({ session, files, write, beforePrompt }: TerminalsOptions) {
     this.#session = session;
@@ -100,7 +98,7 @@ export class Terminals {
       ended: () => this.#begin(node, size),
     });
     this.#shells.set(node, shell);
-    this.#opened(shell);
+    this.#first.resolve(shell);
   }
 
   #machine(node: string): ShellMachine {

@@ -17,8 +17,7 @@ type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 export async function replaceFile({ files, isReal }: HostProcess, path: string, chunks: Chunks, mode: number) {
   const { near } = files;
   if (!isReal || !near?.append || !near.rename) {
-    const all: Uint8Array[] = [];
-    for await (const chunk of chunks) all.push(chunk);
+    const all = await Array.fromAsync(chunks);
     if (near?.readLink(path) !== undefined) near.remove(path);
     return files.write(path, LazyBytes.joined(all).all(), mode);
   }

@@ -37,14 +37,9 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
   #pendingInput = '';
   #closed = false;
   #listening: readonly vscode.Disposable[] = [];
-  #shown!: () => void;
-  readonly opened = new Promise<void>((resolve) => {
-    this.#shown = resolve;
-  });
-  #opened!: (session: Session) => void;
-  readonly #ready = new Promise<Session>((resolve) => {
-    this.#opened = resolve;
-  });
+  readonly #shown = Promise.withResolvers<void>();
+  readonly opened = this.#shown.promise;
+  readonly #ready = Promise.withResolvers<Session>();
 
   constructor(options: SwarmTerminalOptions) {
     this.#options = options;
@@ -54,7 +49,7 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
   open(size: vscode.TerminalDimensions | undefined): void {
     const { app, node } = this.#options;
     this.#size = size;
-    this.#shown();
+    this.#shown.resolve();
     const place = this.real ? t('the real swarm {0}', this.real) : t('the node {0} of the simulated swarm', node);
     this.#show(`\x1b[2m${t('docker is connected to {0}. Type help for a list of commands.', place)}\x1b[0m\r\n`);
     this.#begin().catch((error: unknown) => showError(app.log, error));
@@ -111,7 +106,7 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
     this.#listening = [app.onWillSwitch(leave), app.onDidChangeLab(reset)];
     if (this.#pendingInput !== '') session.type(this.#pendingInput);
     await library;
-    this.#opened(session);
+    this.#ready.resolve(session);
   }
 
   handleInput(text: string): void {
@@ -133,7 +128,7 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
 
   /** Runs a command as if it were typed, once the shell is idle, and returns its exit status. */
   async run(command: string): Promise<number> {
-    return (await this.#ready).run(command);
+    return (await this.#ready.promise).run(command);
   }
 
   #show(text: string): void {

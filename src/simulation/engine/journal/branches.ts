@@ -57,8 +57,7 @@ export class MemoryBranches implements Branches {
 
   async keep(lines: Lines, about: Omit<Branch, 'id'>): Promise<string> {
     const id = String(++this.#last);
-    const all: string[] = [];
-    for await (const line of lines) all.push(line);
+    const all = await Array.fromAsync(lines);
     this.#kept.set(id, { about: { id, ...about }, lines: all });
     return id;
   }

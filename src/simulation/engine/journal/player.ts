@@ -116,8 +116,7 @@ export class Player {
   /** Opens a journal in an earlier format, and returns the cluster as it was at the journal's end. */
   async #playFormer(header: JournalHeader, lines: Lines): Promise<ReplayResult> {
     const { progress, signal, openFormer } = this.#options;
-    const all: string[] = [];
-    for await (const line of lines) all.push(line);
+    const all = await Array.fromAsync(lines);
     const former = await openFormer!(all, this.#environment.blobs, {
       host: this.#environment.host,
       ...(progress && { progress }),

@@ -40,9 +40,8 @@ export const clockRoutes: readonly NodeRoute[] = [
     return emptyOk;
   }),
   controlRoute('GET', '/lab/journal', async ({ engine }) => {
-    const lines: string[] = [];
     const { whole, blobs } = requireClusterControl(engine);
-    for await (const line of withBlobs(whole, blobs)) lines.push(line);
+    const lines = await Array.fromAsync(withBlobs(whole, blobs));
     return { status: 200, headers: { 'Content-Type': 'application/x-ndjson' }, text: `${lines.join('\n')}\n` };
   }),
   // Returns a snapshot of the cluster at the requested moment, as a journal without history. Trial runs use it to copy

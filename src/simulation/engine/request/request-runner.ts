@@ -61,10 +61,7 @@ export class RequestRunner {
     const line = new ClientConnection();
     const requestIds: RequestIds = { known, made: {} };
     const from = { ...request, requestIds, signal: line.signal, ...(request.input ? { input: line.input } : {}) };
-    let give: (response: EngineResponse) => void = () => {};
-    const response = new Promise<EngineResponse>((resolve) => {
-      give = resolve;
-    });
+    const { promise: response, resolve: give } = Promise.withResolvers<EngineResponse>();
     this.#open.set(number, { engine, line, takesInput: request.input !== undefined, give });
     const result = this.apiServer.open(engine, from).begin(from);
     if (result instanceof Promise) {
