@@ -20,6 +20,10 @@ export const withoutNode = {
   inject: ['src/site/worker/immediate.ts', 'scripts/build/web-process.mjs'],
   alias: { 'node:buffer': 'buffer', 'node:path': 'path-browserify', path: 'path-browserify' },
   plugins: [webVariants],
+  // Safari 18 and Firefox 134 lack the symbols of `using`. esbuild's replacement for `using` looks for these two.
+  banner: {
+    js: 'Symbol.dispose??=Symbol.for("Symbol.dispose");Symbol.asyncDispose??=Symbol.for("Symbol.asyncDispose");',
+  },
 };
 
 /** The paths of the modules that have a browser variant, without `.ts`. */

@@ -59,7 +59,7 @@ const nameSite = ({ origin, pathname }: URL): string =>
     .join('/');
 
 /** Asks each site once a second, also while an earlier request is open. */
-export function watchSites(urls: readonly URL[]): SiteWatch {
+export function watchSites(urls: readonly URL[]): SiteWatch & AsyncDisposable {
   const sites = urls.map((url) => ({ url, name: nameSite(url), answers: [] as SiteAnswer[] }));
   let recorded: Promise<unknown> = Promise.resolve();
 
@@ -72,12 +72,14 @@ export function watchSites(urls: readonly URL[]): SiteWatch {
 
   askAll();
   let timer = setInterval(askAll, times.pause);
+  async function stop(): Promise<void> {
+    clearInterval(timer);
+    await recorded;
+  }
   return {
     sites,
-    async stop() {
-      clearInterval(timer);
-      await recorded;
-    },
+    stop,
+    [Symbol.asyncDispose]: stop,
     resume() {
       timer = setInterval(askAll, times.pause);
     },

@@ -14,6 +14,7 @@ import { describeRenaming, loadVariables } from '../from-compose/load-variables'
 import { steersCredentialHelper } from '../from-compose/reserved-names';
 import { readDocuments } from '../stack/compose-files/documents';
 import type { YamlMap } from '../stack/yaml/values';
+import { handleStopSignals } from './signals';
 import { environment, stackFiles } from './stack-files';
 import { fileErrorText, printError } from './usage';
 
@@ -101,13 +102,8 @@ async function runInForeground(program: string, args: readonly string[], env: No
   const passOn = (signal: NodeJS.Signals) => {
     if (signal !== 'SIGINT' || !process.stdin.isTTY) child.kill(signal);
   };
-  const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-  for (const signal of signals) process.on(signal, passOn);
+  using _signals = handleStopSignals(passOn);
 
-  try {
-    const [status, signal] = (await once(child, 'exit')) as [number | null, NodeJS.Signals];
-    return status ?? 128 + os.constants.signals[signal];
-  } finally {
-    for (const signal of signals) process.off(signal, passOn);
-  }
+  const [status, signal] = (await once(child, 'exit')) as [number | null, NodeJS.Signals];
+  return status ?? 128 + os.constants.signals[signal];
 }

@@ -69,16 +69,12 @@ export async function waitWithProgress(
   remember(settings.before?.services);
   remember(await withTimeout(listTimeout, () => client.services.list()).catch(() => undefined));
 
-  const siteWatch = urls.length > 0 ? watchSites(urls) : undefined;
+  await using siteWatch = urls.length > 0 ? watchSites(urls) : undefined;
   // A wait for some of the services needs only their tasks.
   const host = settings.only ? undefined : nodeTimers;
   const dialogs = { progress, crash, ...(progressDetail === 'all' && { hint }) };
-  try {
-    const judged = await awaitStack(client, stack, { ...settings, ...dialogs, clock, host, siteWatch });
-    return toShown(judged, isPassedOn(values));
-  } finally {
-    await siteWatch?.stop();
-  }
+  const judged = await awaitStack(client, stack, { ...settings, ...dialogs, clock, host, siteWatch });
+  return toShown(judged, isPassedOn(values));
 }
 
 type PollResult = readonly WatchedService[] | Message;

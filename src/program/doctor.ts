@@ -5,6 +5,7 @@ import { judgeSwarm } from '../trials/doctor/judged';
 import { ask } from './ask';
 import { parseSiteUrl } from './doctor-sites';
 import { Progress } from './plans/progress';
+import { stopSignals } from './signals';
 import '../imitations/guests/install';
 import { messageOf } from '../api/errors';
 import { withoutPrivateData } from '../diagnosis/passed-on';
@@ -191,8 +192,6 @@ async function addWhatIf(
   }
 }
 
-const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-
 async function runProbe(
   { swarm, diagnosis }: Diagnosed,
   values: Values,
@@ -210,7 +209,7 @@ async function runProbe(
       showProgress();
       for (const sentence of announcementOf(plan)) process.stderr.write(`${oneLine(english(sentence))}\n`);
       if (!values.yes && !(await agrees(`Start it on ${oneLine(client.transport.label)}?`))) return 'skipped';
-      for (const name of signals) process.on(name, stop);
+      for (const name of stopSignals) process.on(name, stop);
       process.stderr.on('error', ignore);
       return probe(client, plan, { signal, progress: showProgress });
     });
@@ -221,7 +220,7 @@ async function runProbe(
     printError(error instanceof LeftBehind ? error.message : 'The probe was interrupted, and its objects are removed.');
     return 'interrupted';
   } finally {
-    for (const name of signals) process.off(name, stop);
+    for (const name of stopSignals) process.off(name, stop);
     process.stderr.off('error', ignore);
   }
 }

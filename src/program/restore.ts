@@ -8,6 +8,7 @@ import { relativeIfInside } from '../formats/paths';
 import { withoutLinks } from '../simulation/unix/files/paths';
 import { printHelp } from './options/help';
 import { readCommandLine } from './options/read';
+import { handleStopSignals } from './signals';
 import { UsageError } from './usage';
 
 function summaryOf({ id, started, name, changes, isRestored }: Run) {
@@ -34,20 +35,15 @@ function tableOf(runs: readonly Run[]): string[] {
 const print = (lines: readonly string[], stream: NodeJS.WriteStream = process.stdout): void =>
   void stream.write(lines.map((line) => `${oneLine(line)}\n`).join(''));
 
-const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-
 /** Restores the files from before a shell run. Returns undefined if a signal made the restore roll back. */
 async function restoreUntilSignal(run: Run): Promise<RestoreResult | undefined> {
   const controller = new AbortController();
-  const stop = () => controller.abort();
-  for (const name of signals) process.on(name, stop);
+  using _signals = handleStopSignals(() => controller.abort());
   try {
     return await restoreRun(run, controller.signal);
   } catch (error) {
     if (controller.signal.aborted) return undefined;
     throw error;
-  } finally {
-    for (const name of signals) process.off(name, stop);
   }
 }
 

@@ -200,14 +200,10 @@ export class ActiveSwarm {
   /** Runs `act` on a second connection to the real cluster, with the current access mode. */
   async withOwnConnection<T>(act: (client: EngineClient, engines: NodeEngines) => Promise<T>): Promise<T> {
     if (this.#real === undefined || !this.#place) throw new Error(t('Connect to a real swarm first.'));
-    const cluster = await openReal(this.#place, { ...this.#access }, this.#options.mayJump);
-    try {
-      const client = new EngineClient(cluster.transportFor());
-      client.engines = cluster.engines;
-      return await act(client, cluster.engines);
-    } finally {
-      await cluster.close();
-    }
+    await using cluster = await openReal(this.#place, { ...this.#access }, this.#options.mayJump);
+    const client = new EngineClient(cluster.transportFor());
+    client.engines = cluster.engines;
+    return await act(client, cluster.engines);
   }
 
   disconnect(): Promise<void> {

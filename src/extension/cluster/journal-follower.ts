@@ -136,11 +136,7 @@ export function mirrorJournal(
 }
 
 async function textOf(file: string, from: number, to: number): Promise<string> {
-  const handle = await fs.promises.open(file, 'r');
-  try {
-    const { buffer, bytesRead } = await handle.read({ buffer: Buffer.alloc(to - from), position: from });
-    return buffer.toString('utf8', 0, bytesRead);
-  } finally {
-    await handle.close();
-  }
+  await using handle = await fs.promises.open(file, 'r');
+  const { buffer, bytesRead } = await handle.read({ buffer: Buffer.alloc(to - from), position: from });
+  return buffer.toString('utf8', 0, bytesRead);
 }

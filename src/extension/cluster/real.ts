@@ -55,21 +55,17 @@ export async function openReal(
   { label, endpoint }: RealTarget,
   access: Access = { readOnly: true },
   mayJump: (host: string) => boolean = () => false,
-): Promise<OpenCluster & { readonly engines: NodeEngines }> {
+): Promise<OpenCluster & AsyncDisposable & { readonly engines: NodeEngines }> {
   const restrict = (inner: Transport) => withoutLab(withAccess(inner, access));
   const transport = restrict(await realTransport(endpoint.host, endpoint.tls, { label }));
   const swarm = new EngineClient(transport);
   const engines = new RealEngines({ swarm, manager: endpoint, restrict, mayJump: () => mayJump(endpoint.host) });
 
-  return {
-    nodeNames: () => [label],
-    transportFor: () => transport,
-    engines,
-    async close() {
-      engines.close();
-      transport.close();
-    },
-  };
+  async function close() {
+    engines.close();
+    transport.close();
+  }
+  return { nodeNames: () => [label], transportFor: () => transport, engines, close, [Symbol.asyncDispose]: close };
 }
 
 /**

@@ -144,14 +144,10 @@ export async function planCluster(app: App, asks: boolean, chosen: ChosenStack):
   if (!context)
     throw new Error(t('The Docker context {0} doesn’t exist any more. Choose another swarm for plans.', name));
   const withReadOnlyClient = async <T>(act: (client: EngineClient) => Promise<T>): Promise<T> => {
-    const open = await openReal({ label: name, endpoint: context.endpoint });
-    try {
-      const client = new EngineClient(new ReadOnlyTransport(open.transportFor()));
-      client.engines = open.engines;
-      return await act(client);
-    } finally {
-      await open.close();
-    }
+    await using open = await openReal({ label: name, endpoint: context.endpoint });
+    const client = new EngineClient(new ReadOnlyTransport(open.transportFor()));
+    client.engines = open.engines;
+    return await act(client);
   };
   const [cluster, profile] = await withReadOnlyClient((client) =>
     Promise.all([readClusterForTrial(client, [chosen.stack]), profileOf(client)]),

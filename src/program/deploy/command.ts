@@ -14,6 +14,7 @@ import { readGate } from '../gate';
 import { printHelp } from '../options/help';
 import { readCommandLine } from '../options/read';
 import { withWritableSwarm } from '../real-swarm';
+import { handleStopSignals } from '../signals';
 import { isUsageError, printError, UsageError } from '../usage';
 import { deployStacks } from './deploy-stacks';
 import { loadStacks } from './plan';
@@ -77,12 +78,11 @@ function withRun(given: Values, { context, ...settings }: SwarmSettings, act: (r
   );
 }
 
-const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** The milliseconds in which an interrupted run tries to tell other runs that it has stopped sending. */
 const farewellTime = 2_000;
 
 async function runUntilSignal(run: Run, stop: AbortController, act: (run: Run) => Promise<number>): Promise<number> {
-  async function onSignal(signal: (typeof signals)[number]) {
+  async function onSignal(signal: NodeJS.Signals) {
     stop.abort();
     clearProgress();
     const open = [...run.open];
@@ -93,15 +93,11 @@ async function runUntilSignal(run: Run, stop: AbortController, act: (run: Run) =
     process.exit(128 + os.constants.signals[signal]);
   }
 
-  for (const signal of signals) process.once(signal, onSignal);
-  try {
-    const status = await act(run);
-    for (const value of status === 0 ? idleAcceptances(run.judgements, run.gate.accept) : [])
-      printError(`--accept ${value} matches no problem`);
-    return status;
-  } finally {
-    for (const signal of signals) process.off(signal, onSignal);
-  }
+  using _signals = handleStopSignals(onSignal, 'once');
+  const status = await act(run);
+  for (const value of status === 0 ? idleAcceptances(run.judgements, run.gate.accept) : [])
+    printError(`--accept ${value} matches no problem`);
+  return status;
 }
 
 function describeOpen(run: Run, { record: { stack, result, restores } }: OwnRecord): string {

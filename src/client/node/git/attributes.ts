@@ -22,20 +22,16 @@ export async function readAttributes(
   if (edited.length === 0) return { now, before: now };
 
   // Git before 2.40 can't read a commit's attributes, but it takes the files that a work tree lacks from the index.
-  const workTree = fs.mkdtempSync(path.join(os.tmpdir(), 'swarmscope-'));
-  try {
-    for (const [name, bytes = ''] of edited) {
-      const file = path.join(workTree, name);
-      // A commit that was never checked out can have any path.
-      if (!file.startsWith(workTree + path.sep)) continue;
+  using workTree = fs.mkdtempDisposableSync(path.join(os.tmpdir(), 'swarmscope-'));
+  for (const [name, bytes = ''] of edited) {
+    const file = path.join(workTree.path, name);
+    // A commit that was never checked out can have any path.
+    if (!file.startsWith(workTree.path + path.sep)) continue;
 
-      fs.mkdirSync(path.dirname(file), { recursive: true });
-      fs.appendFileSync(file, bytes);
-    }
-    return { now, before: await askGit(git.withWorkTree(workTree), names) };
-  } finally {
-    fs.rmSync(workTree, { recursive: true });
+    fs.mkdirSync(path.dirname(file), { recursive: true });
+    fs.appendFileSync(file, bytes);
   }
+  return { now, before: await askGit(git.withWorkTree(workTree.path), names) };
 }
 
 async function askGit(git: Git, names: readonly string[]): Promise<Map<string, Attributes>> {

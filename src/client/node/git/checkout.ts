@@ -94,7 +94,7 @@ export class Checkout {
   }
 
   /** Removes the temporary files. */
-  close(): Promise<void> {
+  [Symbol.asyncDispose](): Promise<void> {
     return this.#base.remove();
   }
 

@@ -181,22 +181,18 @@ async function readFiles(
   );
   const earlier = new Map(entries.map((entry) => [entry.path, blobs.get(entry.id)?.bytes]));
   const change = { base, files: new Map(changed.map((name) => [name, earlier.get(name)])), runsFilters };
-  const checkout = await Checkout.open(git, [...earlier.keys()], change);
+  await using checkout = await Checkout.open(git, [...earlier.keys()], change);
 
-  try {
-    for (const { mode, id, path: name } of entries) {
-      const { size = 0, bytes: stored } = blobs.get(id) ?? {};
-      const kind = mode === linkMode ? 'link' : 'file';
-      const file = { kind, mode: mode & 0o777, size, bytes: stored } as const;
+  for (const { mode, id, path: name } of entries) {
+    const { size = 0, bytes: stored } = blobs.get(id) ?? {};
+    const kind = mode === linkMode ? 'link' : 'file';
+    const file = { kind, mode: mode & 0o777, size, bytes: stored } as const;
 
-      const bytes = stored && kind === 'file' ? await checkout.convert(name, id, stored) : stored;
-      if (!bytes || bytes === stored) files.set(name, file);
-      else if ('reason' in bytes) files.set(name, bytes);
-      else if (isOnDisk(path.join(git.folder, name), bytes, mode)) files.set(name, undefined);
-      else files.set(name, { ...file, bytes, size: bytes.length });
-    }
-  } finally {
-    await checkout.close();
+    const bytes = stored && kind === 'file' ? await checkout.convert(name, id, stored) : stored;
+    if (!bytes || bytes === stored) files.set(name, file);
+    else if ('reason' in bytes) files.set(name, bytes);
+    else if (isOnDisk(path.join(git.folder, name), bytes, mode)) files.set(name, undefined);
+    else files.set(name, { ...file, bytes, size: bytes.length });
   }
   return files;
 }

@@ -15,13 +15,9 @@ export const digestOf = (bytes: LazyBytes): string => `sha256:${bytes.into(creat
 
 /** Returns true if a file starts like a JSON object, in any encoding. */
 async function isJson(file: string): Promise<boolean> {
-  const handle = await fs.promises.open(file);
-  try {
-    const { buffer, bytesRead } = await handle.read(Buffer.alloc(8), 0, 8, 0);
-    return /^(?:\xef\xbb\xbf|\xff\xfe|\xfe\xff)?[\0\s]*\{/.test(buffer.toString('latin1', 0, bytesRead));
-  } finally {
-    await handle.close();
-  }
+  await using handle = await fs.promises.open(file);
+  const { buffer, bytesRead } = await handle.read(Buffer.alloc(8), 0, 8, 0);
+  return /^(?:\xef\xbb\xbf|\xff\xfe|\xfe\xff)?[\0\s]*\{/.test(buffer.toString('latin1', 0, bytesRead));
 }
 
 /** Stores blobs as files beside a journal, at `<journal>.blobs/<digest>`. Each is written once. */

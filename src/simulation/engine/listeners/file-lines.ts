@@ -28,62 +28,58 @@ export class FileLines implements LineFile {
   }
 
   async *batches(): AsyncGenerator<readonly string[]> {
-    const handle = await fs.open(this.file, 'r');
-    try {
-      const buffers = [Buffer.allocUnsafe(chunkSize), Buffer.allocUnsafe(chunkSize)];
-      const read = async (from: number): Promise<Buffer> => {
-        const buffer = buffers.reverse()[0]!;
-        const { bytesRead } = await handle.read(buffer, 0, chunkSize, from);
-        return buffer.subarray(0, bytesRead);
-      };
-      const start = await read(0);
-      const { encoding: name, length: mark } = readByteOrderMark(start);
-      const hasOldNewlines = start.includes('\r') && !start.includes('\n');
-      let foreign = name !== 'utf-8' || mark > 0;
-      /** Splits a text that ends with a newline into lines. */
-      const linesOf = (text: string): readonly string[] => {
-        foreign ||= text.includes('\r');
-        return text.split(foreign ? /\r\n?|\n/ : '\n').slice(0, -1);
-      };
-      let rest = '';
-      let position = mark;
-      if (name === 'utf-8' && !hasOldNewlines) {
-        // Decode only whole lines, because a character may straddle two chunks.
-        let begun: Buffer[] = [];
-        let coming = read(position);
-        for (;;) {
-          const bytes = await coming;
-          if (bytes.length === 0) break;
-          position += bytes.length;
-          // Read the next chunk while the caller processes this one.
-          coming = read(position);
-          coming.catch(() => {});
-          const end = bytes.lastIndexOf('\n') + 1;
-          const lines = end > 0 && textOfLines(Buffer.concat([...begun, bytes.subarray(0, end)]));
-          if (lines) begun = [];
-          // Copy the remainder, because the buffer is reused.
-          begun.push(Buffer.from(bytes.subarray(end)));
-          if (lines) yield linesOf(lines);
-        }
-        rest = Buffer.concat(begun).toString('utf8');
-      } else {
-        const whole = await handle.readFile();
-        position = whole.length;
-        const text = new TextDecoder(name).decode(whole);
-        const end = Math.max(text.lastIndexOf('\n'), text.lastIndexOf('\r')) + 1;
-        yield linesOf(text.slice(0, end));
-        rest = text.slice(end);
+    await using handle = await fs.open(this.file, 'r');
+    const buffers = [Buffer.allocUnsafe(chunkSize), Buffer.allocUnsafe(chunkSize)];
+    const read = async (from: number): Promise<Buffer> => {
+      const buffer = buffers.reverse()[0]!;
+      const { bytesRead } = await handle.read(buffer, 0, chunkSize, from);
+      return buffer.subarray(0, bytesRead);
+    };
+    const start = await read(0);
+    const { encoding: name, length: mark } = readByteOrderMark(start);
+    const hasOldNewlines = start.includes('\r') && !start.includes('\n');
+    let foreign = name !== 'utf-8' || mark > 0;
+    /** Splits a text that ends with a newline into lines. */
+    const linesOf = (text: string): readonly string[] => {
+      foreign ||= text.includes('\r');
+      return text.split(foreign ? /\r\n?|\n/ : '\n').slice(0, -1);
+    };
+    let rest = '';
+    let position = mark;
+    if (name === 'utf-8' && !hasOldNewlines) {
+      // Decode only whole lines, because a character may straddle two chunks.
+      let begun: Buffer[] = [];
+      let coming = read(position);
+      for (;;) {
+        const bytes = await coming;
+        if (bytes.length === 0) break;
+        position += bytes.length;
+        // Read the next chunk while the caller processes this one.
+        coming = read(position);
+        coming.catch(() => {});
+        const end = bytes.lastIndexOf('\n') + 1;
+        const lines = end > 0 && textOfLines(Buffer.concat([...begun, bytes.subarray(0, end)]));
+        if (lines) begun = [];
+        // Copy the remainder, because the buffer is reused.
+        begun.push(Buffer.from(bytes.subarray(end)));
+        if (lines) yield linesOf(lines);
       }
-      if (isWhole(rest)) {
-        foreign = true;
-        yield [rest];
-        rest = '';
-      }
-      this.length = position - Buffer.byteLength(rest);
-      this.foreign = foreign;
-    } finally {
-      await handle.close();
+      rest = Buffer.concat(begun).toString('utf8');
+    } else {
+      const whole = await handle.readFile();
+      position = whole.length;
+      const text = new TextDecoder(name).decode(whole);
+      const end = Math.max(text.lastIndexOf('\n'), text.lastIndexOf('\r')) + 1;
+      yield linesOf(text.slice(0, end));
+      rest = text.slice(end);
     }
+    if (isWhole(rest)) {
+      foreign = true;
+      yield [rest];
+      rest = '';
+    }
+    this.length = position - Buffer.byteLength(rest);
+    this.foreign = foreign;
   }
 }
 

@@ -239,16 +239,12 @@ export class FileSink implements JournalSink {
   /** Writes lines to a file and flushes it to disk. */
   async #write(name: string, lines: Lines, flags = 'w'): Promise<void> {
     await this.#makeFolder();
-    const file = await fsPromises.open(name, flags, 0o600);
-    try {
-      for await (const text of chunksOf(lines, chunkSize)) {
-        await this.blobs.safe();
-        await file.appendFile(text);
-      }
-      await file.datasync();
-    } finally {
-      await file.close();
+    await using file = await fsPromises.open(name, flags, 0o600);
+    for await (const text of chunksOf(lines, chunkSize)) {
+      await this.blobs.safe();
+      await file.appendFile(text);
     }
+    await file.datasync();
   }
 
   /** Renames a new file over the journal. */

@@ -163,20 +163,15 @@ interface LockFile {
 
 /** Reads a lock file. Returns undefined if it doesn't exist. */
 async function readLockFile(file: string): Promise<LockFile | undefined> {
-  let handle: FileHandle;
   try {
     // Opening the file makes a network folder query its server again.
-    handle = await fs.open(file, 'r');
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-    throw error;
-  }
-  try {
+    await using handle = await fs.open(file, 'r');
     const text = await handle.readFile('utf8');
     const { mtimeMs: mtime } = await handle.stat();
     return { text, mtime, ...read(text) };
-  } finally {
-    await handle.close();
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
+    throw error;
   }
 }
 

@@ -85,13 +85,9 @@ export class PastFiles implements PastStorage {
   /** Appends a byte range of the journal to an archive file. */
   async extend(file: string, journal: string, from: number, to: number): Promise<void> {
     if (to <= from) return;
-    const source = await fs.open(journal, 'r');
-    try {
-      const { buffer, bytesRead } = await source.read(Buffer.allocUnsafe(to - from), 0, to - from, from);
-      await fs.appendFile(file, buffer.subarray(0, bytesRead));
-    } finally {
-      await source.close();
-    }
+    await using source = await fs.open(journal, 'r');
+    const { buffer, bytesRead } = await source.read(Buffer.allocUnsafe(to - from), 0, to - from, from);
+    await fs.appendFile(file, buffer.subarray(0, bytesRead));
     await this.#trim();
   }
 
@@ -102,13 +98,9 @@ export class PastFiles implements PastStorage {
       await this.#forgetSeen(all);
     }
     makeFolder(this.folder);
-    const file = await fs.open(this.#seen, 'a', 0o600);
-    try {
-      for await (const text of chunksOf(lines, chunkSize)) await file.appendFile(text);
-      return (await file.stat()).size;
-    } finally {
-      await file.close();
-    }
+    await using file = await fs.open(this.#seen, 'a', 0o600);
+    for await (const text of chunksOf(lines, chunkSize)) await file.appendFile(text);
+    return (await file.stat()).size;
   }
 
   async #forgetSeen(all: readonly number[]): Promise<void> {

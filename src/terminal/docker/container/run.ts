@@ -37,16 +37,18 @@ async function statusOf(api: Api, id: string, removed: boolean): Promise<{ reado
   return { status };
 }
 
-/** Forwards Ctrl-C and other signals to a container instead of exiting, until the returned function is called. */
-function passSignals(cli: Cli, api: Api, id: string): () => void {
+/** Forwards Ctrl-C and other signals to a container instead of exiting, until the result is disposed. */
+function passSignals(cli: Cli, api: Api, id: string): Disposable {
   const { signal } = cli.process;
   const send = (name: string) => void api.post(`${pathOf(id)}/kill`, { query: { signal: name } }).catch(() => {});
   const interrupt = () => signal.reason !== killedReason && send('INT');
   signal.addEventListener('abort', interrupt, { once: true });
   const release = cli.process.onSignal?.((number) => send(String(number)));
-  return () => {
-    signal.removeEventListener('abort', interrupt);
-    release?.();
+  return {
+    [Symbol.dispose]() {
+      signal.removeEventListener('abort', interrupt);
+      release?.();
+    },
   };
 }
 
@@ -74,30 +76,26 @@ export const run: Handler = async ({ cli, flags, operands }) => {
     throw asRunError(error);
   });
   const proxy = !flags.changed('sig-proxy') || flags.is('sig-proxy');
-  const release = proxy ? passSignals(cli, api, id) : () => {};
+  using _signals = proxy ? passSignals(cli, api, id) : undefined;
+  const { AttachStdin: stdin, AttachStdout: stdout, AttachStderr: stderr, Tty: tty } = request;
+  const shown = stdin || stdout || stderr;
+  if (!shown) cli.out(`${id}\n`);
+  const detachKeys = await detachKeysOf(cli, flags.text('detach-keys'));
+  const query = { stream: true, stdin, stdout, stderr, detachKeys };
+  const line = shown ? await api.hijack(`${pathOf(id)}/attach`, { query }) : undefined;
+  const { status } = await statusOf(api, id, flags.is('rm'));
   try {
-    const { AttachStdin: stdin, AttachStdout: stdout, AttachStderr: stderr, Tty: tty } = request;
-    const shown = stdin || stdout || stderr;
-    if (!shown) cli.out(`${id}\n`);
-    const detachKeys = await detachKeysOf(cli, flags.text('detach-keys'));
-    const query = { stream: true, stdin, stdout, stderr, detachKeys };
-    const line = shown ? await api.hijack(`${pathOf(id)}/attach`, { query }) : undefined;
-    const { status } = await statusOf(api, id, flags.is('rm'));
-    try {
-      await api.post(`${pathOf(id)}/start`);
-    } catch (error) {
-      line?.close();
-      if (flags.is('rm')) await status;
-      throw asRunError(error);
-    }
-    if (!line) return 0;
-    const still = tty && cli.process.stdout.isTerminal ? followSize(cli, api, pathOf(id)) : () => {};
-    const how = await interact(cli, { line, tty, input: stdin, output: stdout || stderr, detachKeys });
-    still();
-    return how === 'detached' ? 0 : await status;
-  } finally {
-    release();
+    await api.post(`${pathOf(id)}/start`);
+  } catch (error) {
+    line?.close();
+    if (flags.is('rm')) await status;
+    throw asRunError(error);
   }
+  if (!line) return 0;
+  const still = tty && cli.process.stdout.isTerminal ? followSize(cli, api, pathOf(id)) : () => {};
+  const how = await interact(cli, { line, tty, input: stdin, output: stdout || stderr, detachKeys });
+  still();
+  return how === 'detached' ? 0 : await status;
 };
 
 export const start: Handler = async ({ cli, flags, operands }) => {
@@ -121,7 +119,7 @@ export const start: Handler = async ({ cli, flags, operands }) => {
   const api = await cli.lastingApi();
   const { Id, Config, HostConfig } = await api.get<ContainerInspect>(`${pathOf(operands[0]!)}/json`);
   const tty = Config.Tty ?? false;
-  const release = tty ? () => {} : passSignals(cli, api, Id);
+  using _signals = tty ? undefined : passSignals(cli, api, Id);
   const input = flags.is('interactive') && (Config.OpenStdin ?? false);
   const detachKeys = await detachKeysOf(cli, flags.text('detach-keys'));
   const query = { stream: true, stdin: input, stdout: true, stderr: true, detachKeys };
@@ -136,7 +134,6 @@ export const start: Handler = async ({ cli, flags, operands }) => {
     return how === 'detached' ? 0 : await status;
   } finally {
     line.close();
-    release();
   }
 };
 
@@ -157,21 +154,17 @@ export const attach: Handler = async ({ cli, flags, operands }) => {
   const tty = Config.Tty ?? false;
   checkTerminal(cli, !flags.is('no-stdin'), tty);
   const input = !flags.is('no-stdin') && (Config.OpenStdin ?? false);
-  const release = passes && !tty ? passSignals(cli, api, name) : () => {};
-  try {
-    const detachKeys = await detachKeysOf(cli, flags.text('detach-keys'));
-    const query = { stream: true, stdin: input, stdout: true, stderr: true, detachKeys };
-    const chunks = await api.stream('POST', `${pathOf(name)}/wait`);
-    const line = await api.hijack(`${pathOf(name)}/attach`, { query });
-    const still = tty && cli.process.stdout.isTerminal ? await redraw(cli, api, name) : () => {};
-    const how = await interact(cli, { line, tty, input, output: true, detachKeys });
-    still();
-    if (how === 'detached') throw new CliError('read escape sequence');
-    for await (const { StatusCode } of jsonLines<{ readonly StatusCode: number }>(chunks)) return StatusCode;
-    return 0;
-  } finally {
-    release();
-  }
+  using _signals = passes && !tty ? passSignals(cli, api, name) : undefined;
+  const detachKeys = await detachKeysOf(cli, flags.text('detach-keys'));
+  const query = { stream: true, stdin: input, stdout: true, stderr: true, detachKeys };
+  const chunks = await api.stream('POST', `${pathOf(name)}/wait`);
+  const line = await api.hijack(`${pathOf(name)}/attach`, { query });
+  const still = tty && cli.process.stdout.isTerminal ? await redraw(cli, api, name) : () => {};
+  const how = await interact(cli, { line, tty, input, output: true, detachKeys });
+  still();
+  if (how === 'detached') throw new CliError('read escape sequence');
+  for await (const { StatusCode } of jsonLines<{ readonly StatusCode: number }>(chunks)) return StatusCode;
+  return 0;
 };
 
 /**

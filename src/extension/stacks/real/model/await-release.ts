@@ -35,29 +35,25 @@ interface ReleaseWait extends Pick<WaitSettings, 'before' | 'only' | 'earlierJob
 export async function awaitRelease(wait: ReleaseWait, project?: OpenedProject, request?: AnalysisRequest) {
   const { transport, stack, urls, host, signal, before, only, earlierJobs, planned, onProgress, onServices } = wait;
   const readOwnSilences = once(async () => project && request && readSilences(project, request).catch(() => undefined));
-  const siteWatch = urls.length > 0 && !only ? watchSites(urls.map((url) => new URL(url))) : undefined;
+  await using siteWatch = urls.length > 0 && !only ? watchSites(urls.map((url) => new URL(url))) : undefined;
 
-  try {
-    const judged = await awaitStack(new EngineClient(borrowTransport(transport)), stack, {
-      timeout,
-      gate: defaultGate,
-      ignored: [],
-      before,
-      only,
-      earlierJobs,
-      planned,
-      siteWatch,
-      // A wait for some of the services needs only their tasks.
-      host: only ? undefined : host,
-      clock: { now: () => performance.now(), sleep: (milliseconds) => delay(milliseconds, { signal }) },
-      isSilenced: async (problem) => (await (await readOwnSilences())?.(problem)) === true,
-      progress: (look) => onProgress('text' in look ? look : summarize(look)),
-      onPoll: (services) => onServices(services),
-    });
-    return { outcome: outcomeOf(judged), findings: judged.findings, unchecked: judged.unchecked };
-  } finally {
-    await siteWatch?.stop();
-  }
+  const judged = await awaitStack(new EngineClient(borrowTransport(transport)), stack, {
+    timeout,
+    gate: defaultGate,
+    ignored: [],
+    before,
+    only,
+    earlierJobs,
+    planned,
+    siteWatch,
+    // A wait for some of the services needs only their tasks.
+    host: only ? undefined : host,
+    clock: { now: () => performance.now(), sleep: (milliseconds) => delay(milliseconds, { signal }) },
+    isSilenced: async (problem) => (await (await readOwnSilences())?.(problem)) === true,
+    progress: (look) => onProgress('text' in look ? look : summarize(look)),
+    onPoll: (services) => onServices(services),
+  });
+  return { outcome: outcomeOf(judged), findings: judged.findings, unchecked: judged.unchecked };
 }
 
 export type AwaitedRelease = Awaited<ReturnType<typeof awaitRelease>>;
