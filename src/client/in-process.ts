@@ -1,6 +1,7 @@
 import { stringifyApiJson } from '../api/exact-integers';
 import { materializeBytes } from '../formats/lazy-bytes';
 import type { EngineRequest, EngineResponse } from '../simulation/engine/http';
+import { ClientConnection } from '../simulation/engine/journal/client-connection';
 import type { RawConnection, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
 import { refusalOf } from './transport';
 import { frozenCopies } from './user-files/frozen-copies';
@@ -42,19 +43,18 @@ export class InProcessTransport implements Transport {
   }
 
   async hijack(request: TransportRequest): Promise<RawConnection> {
-    const input = new InputBuffer();
-    const gone = new AbortController();
-    const signal = AbortSignal.any([gone.signal, this.#signal(request)]);
+    const line = new ClientConnection();
+    const signal = AbortSignal.any([line.signal, this.#signal(request)]);
     const asked = this.#translate(request);
     const headers = { ...asked.headers, connection: 'Upgrade', upgrade: 'tcp' };
-    const response = await this.#handle({ ...asked, headers, signal, input });
+    const response = await this.#handle({ ...asked, headers, signal, input: line.input });
     if (response.status >= 400) throw refusalOf(request, response.status, plainBody(response));
     const encoder = new TextEncoder();
     return {
       output: response.stream ? chunksOf(response, signal) : singleChunk(response),
-      write: (chunk) => input.write(typeof chunk === 'string' ? encoder.encode(chunk) : chunk),
-      end: () => input.end(),
-      close: () => gone.abort(),
+      write: (chunk) => line.data(typeof chunk === 'string' ? encoder.encode(chunk) : chunk),
+      end: () => line.end(),
+      close: () => line.gone(),
     };
   }
 
@@ -94,36 +94,6 @@ export class InProcessTransport implements Transport {
 async function* singleChunk(response: EngineResponse): AsyncGenerator<Uint8Array> {
   const bytes = wholeBytes(response);
   if (bytes.length > 0) yield bytes;
-}
-
-/** Buffers a client's input on a raw connection until the engine subscribes to it. */
-class InputBuffer {
-  readonly #data: ((chunk: Uint8Array) => void)[] = [];
-  readonly #end: (() => void)[] = [];
-  readonly #held: Uint8Array[] = [];
-  #ended = false;
-
-  onData(listener: (chunk: Uint8Array) => void): void {
-    this.#data.push(listener);
-    for (const chunk of this.#held.splice(0)) listener(chunk);
-  }
-
-  onEnd(listener: () => void): void {
-    if (this.#ended) listener();
-    else this.#end.push(listener);
-  }
-
-  write(chunk: Uint8Array): void {
-    if (this.#ended) return;
-    if (this.#data.length === 0) this.#held.push(chunk);
-    for (const listener of this.#data) listener(chunk);
-  }
-
-  end(): void {
-    if (this.#ended) return;
-    this.#ended = true;
-    for (const listener of this.#end.splice(0)) listener();
-  }
 }
 
 /** Copies a value like a JSON round trip, in a quarter of the time. Byte arrays aren't copied. */

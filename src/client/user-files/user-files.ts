@@ -1,6 +1,7 @@
 import { isEqual } from 'es-toolkit/predicate';
 import type { LabDiskMark, LabFile, LabFiles, Mount } from '../../api';
 import { asAppended, isLink, mountedFolder } from '../../api';
+import { tryParseJson } from '../../formats/json';
 import { isAtOrBelow, skippedFolders } from '../../formats/paths';
 import type { Files } from '../../simulation/unix/files';
 import { FileSystem, normalizePath } from '../../simulation/unix/files/file-system';
@@ -371,10 +372,5 @@ export class UserFiles {
 
 function parsed(body: unknown): unknown {
   const text = body instanceof Uint8Array ? new TextDecoder().decode(body) : body;
-  if (typeof text !== 'string') return text;
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
+  return typeof text === 'string' ? tryParseJson(text) : text;
 }

@@ -1,6 +1,7 @@
 // Decides which values plans, diffs, diagnoses, snapshots and shared swarms may show. `docs/sharing.md` lists the
 // credentials that this rule can miss.
 
+import { isStringArray } from '../collections';
 import { isHarmless, isWordy } from './harmless';
 import { credentialsIn } from './in-text';
 import type { CredentialContext } from './known';
@@ -114,9 +115,6 @@ export function shownOption(name: string, value: string, hide = hidden, known = 
   return replaceSpans(value, credentialsIn(value, identifies ? emptyCredentialContext : known, !identifies), hide);
 }
 
-const isWords = (value: unknown): value is string[] =>
-  Array.isArray(value) && value.every((item) => typeof item === 'string');
-
 type Owner = Readonly<Record<string, unknown>>;
 
 /**
@@ -126,11 +124,15 @@ type Owner = Readonly<Record<string, unknown>>;
 export function shownMember(owner: Owner, key: string, hide = hidden, known = emptyCredentialContext): unknown {
   const value = owner[key];
   if (typeof value !== 'object' || value === null) return undefined;
-  if (/^(?:args|cmd|command|entrypoint|test)$/i.test(key) && isWords(value)) {
+  if (/^(?:args|cmd|command|entrypoint|test)$/i.test(key) && isStringArray(value)) {
     const program = /^(?:args|cmd)$/i.test(key) && (owner.Command ?? owner.Entrypoint);
-    return shownWords(value, hide, isWords(program) ? program : [], known);
+    return shownWords(value, hide, isStringArray(program) ? program : [], known);
   }
-  if (!/^(?:labels|options|driverOpts|config)$/i.test(key) || Array.isArray(value) || !isWords(Object.values(value)))
+  if (
+    !/^(?:labels|options|driverOpts|config)$/i.test(key) ||
+    Array.isArray(value) ||
+    !isStringArray(Object.values(value))
+  )
     return undefined;
   // Keep plain node labels readable, because constraints compare them.
   const isNode = 'Availability' in owner || 'EngineVersion' in owner;
@@ -158,7 +160,7 @@ function hideInData<T>(
   if (typeof data !== 'object' || data === null) return data;
   const known = knownOf?.(data as Owner) ?? outer;
   const shown = (key: string, value: unknown): unknown => {
-    if (key === 'Env' && isWords(value)) return value.map((variable) => shownVariable(variable, hide, known));
+    if (key === 'Env' && isStringArray(value)) return value.map((variable) => shownVariable(variable, hide, known));
     if (key === 'Err' && typeof value === 'string') return shownText(value, hide, known);
     return shownMember(data as Owner, key, hide, known) ?? hideInData(value, hide, known, knownOf);
   };

@@ -284,6 +284,16 @@ export function either(one: Wait, other: Wait): Wait {
 /** Waits forever. Only a signal ends the wait. */
 export const forever: Wait = () => () => {};
 
+/** Keeps a server's process running until a signal ends it, and then calls `stop`. */
+export function* serveUntilSignal(stop: (() => void) | undefined): Run {
+  try {
+    yield forever;
+  } finally {
+    stop?.();
+  }
+  return 0;
+}
+
 /** An empty input that has already ended. */
 export const noInput: Input = { take: () => '', ended: true, onMore: () => {} };
 

@@ -1,6 +1,6 @@
 // A snapshot keeps a text only if a rule reads it. A field that this file doesn't name is hidden.
 import { isLargeInteger } from '../../api/exact-integers';
-import { isRecord } from '../../formats/collections';
+import { isRecord, isStringArray } from '../../formats/collections';
 import { hiddenValue, namesIn, withoutCredentials } from '../../formats/credentials';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import type { ClusterView } from '../checks';
@@ -32,10 +32,8 @@ const comparableLabel = /^[\w.:/-]*$/;
 
 type Owner = Readonly<Record<string, unknown>>;
 
-const isWords = (value: unknown): value is string[] =>
-  Array.isArray(value) && value.every((item) => typeof item === 'string');
-
-const isTable = (value: unknown): value is Record<string, string> => isRecord(value) && isWords(Object.values(value));
+const isTable = (value: unknown): value is Record<string, string> =>
+  isRecord(value) && isStringArray(Object.values(value));
 
 const wordsIn = (text: string): string[] => text.match(/[\p{L}\p{N}_.-]+/gu) ?? [];
 
@@ -91,11 +89,11 @@ class FieldFilter {
     const known = this.#known;
 
     if (key === 'Err' && typeof value === 'string') return this.#copyError(value);
-    if (key === 'Env' && isWords(value)) return value.map((variable) => this.#copyVariable(variable));
-    if (commandFields.test(key) && isWords(value)) {
+    if (key === 'Env' && isStringArray(value)) return value.map((variable) => this.#copyVariable(variable));
+    if (commandFields.test(key) && isStringArray(value)) {
       const entrypoint = key === 'Args' || key === 'Cmd' ? (owner.Command ?? owner.Entrypoint) : undefined;
       // An image's entrypoint often only prepares for the program in its command.
-      const before = isWords(entrypoint) && !entrypoint.at(-1)?.includes('entry') ? entrypoint : [];
+      const before = isStringArray(entrypoint) && !entrypoint.at(-1)?.includes('entry') ? entrypoint : [];
       return keepOfCommand(value, before, known).map((shown, index) => this.#note(shown, value[index] ?? ''));
     }
 
@@ -107,7 +105,7 @@ class FieldFilter {
     if (optionFields.test(key) && isTable(value))
       return this.#copyTable(value, (name, text) => keepOfOption(name, text, known));
 
-    const isPlain = typeof value === 'string' || isWords(value) ? plainFields.has(key) : plainObjects.test(key);
+    const isPlain = typeof value === 'string' || isStringArray(value) ? plainFields.has(key) : plainObjects.test(key);
     return isPlain ? value : this.copy(value);
   }
 

@@ -1,4 +1,6 @@
 import { DaemonError } from '../../../api/errors';
+import { isStringArray } from '../../../formats/collections';
+import { tryParseJson } from '../../../formats/json';
 import { expandWord, parsePairs } from '../images/words';
 
 /** An inline file in a Dockerfile, introduced by `<<EOF`. */
@@ -103,12 +105,8 @@ export function parserDirectives(lines: readonly string[]): string {
 /** Parses the JSON form of an instruction. Returns undefined for the shell form. */
 export function execForm(text: string): readonly string[] | undefined {
   if (!text.startsWith('[')) return undefined;
-  try {
-    const list: unknown = JSON.parse(text);
-    return Array.isArray(list) && list.every((word) => typeof word === 'string') ? list : undefined;
-  } catch {
-    return undefined;
-  }
+  const list = tryParseJson(text);
+  return isStringArray(list) ? list : undefined;
 }
 
 const quoted = (word: string) => `"${word.replace(/["$\\]/g, '\\$&')}"`;

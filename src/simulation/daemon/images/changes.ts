@@ -1,6 +1,8 @@
 import type { HealthConfig, Profile } from '../../../api';
 import { DaemonError } from '../../../api/errors';
+import { isStringArray } from '../../../formats/collections';
 import { tryParseDuration } from '../../../formats/duration';
+import { tryParseJson } from '../../../formats/json';
 import type { ImageDefinition } from './definition';
 import { envToMap, parsePairs } from './words';
 
@@ -8,13 +10,8 @@ type Change = (definition: ImageDefinition, text: string) => Partial<ImageDefini
 
 /** Parses a command in JSON form, such as `["a", "b"]`, or wraps any other text in a shell call. */
 function words(text: string): readonly string[] {
-  try {
-    const list: unknown = JSON.parse(text);
-    if (Array.isArray(list) && list.every((word) => typeof word === 'string')) return list;
-  } catch {
-    // The text isn't JSON, so it is the shell form.
-  }
-  return ['/bin/sh', '-c', text];
+  const list = tryParseJson(text);
+  return isStringArray(list) ? list : ['/bin/sh', '-c', text];
 }
 
 /** Parses an argument of EXPOSE: `80`, `53/udp`, `8000-8002`, or `8080:80`, whose first number is ignored. */

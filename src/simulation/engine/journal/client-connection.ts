@@ -27,6 +27,7 @@ export class ClientConnection {
   };
 
   data(chunk: Uint8Array): void {
+    if (this.#ended) return;
     if (this.#data.length === 0) this.#held.push(chunk);
     for (const listener of this.#data) listener(chunk);
   }

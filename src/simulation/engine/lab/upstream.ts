@@ -1,4 +1,5 @@
 import type { LabUpstream, LabUpstreamRecord } from '../../../api';
+import { isStringArray } from '../../../formats/collections';
 import type { Upstream, UpstreamEntry, UpstreamRecord } from '../../network';
 import { millisecond } from '../../runtime';
 import { labelsOf } from '../dns/name';
@@ -31,7 +32,7 @@ function put({ engine, json }: RouteContext<NodeEngine>) {
     throw bad('latencyMilliseconds must be a number from 0 to 3600000');
   }
   const servers = wanted.servers ?? present.servers;
-  if (!isTexts(servers)) throw bad('servers must be a list of addresses');
+  if (!isStringArray(servers)) throw bad('servers must be a list of addresses');
   const authoritative = wanted.authoritative ?? present.authoritative;
   if (typeof authoritative !== 'boolean') throw bad('authoritative must be true or false');
   const names = zone(wanted.records ?? present.records, wanted.failures ?? present.failures);
@@ -45,10 +46,6 @@ function put({ engine, json }: RouteContext<NodeEngine>) {
 
 function bad(message: string): EngineError {
   return new EngineError(400, message);
-}
-
-function isTexts(value: unknown): value is readonly string[] {
-  return Array.isArray(value) && value.every((item) => typeof item === 'string');
 }
 
 function zone(records: unknown, failures: unknown): ReadonlyMap<string, UpstreamEntry> {

@@ -1,5 +1,6 @@
 import type { LabEffect, LabEventObject } from '../../../api';
 import { isRecord } from '../../../formats/collections';
+import { tryParseJson } from '../../../formats/json';
 import { percentDecoded } from '../../../formats/percent';
 import type { StoredObjects } from '../../swarm/objects';
 import type { Cluster } from '../cluster';
@@ -48,7 +49,7 @@ export function describeRequest(
   entry: RequestEntry,
 ): { readonly record: RequestRecord; complete(response: EngineResponse): void } {
   const engine = cluster.engines.find(({ name }) => name === entry.node);
-  const parsed = entry.body ?? parse(entry.text);
+  const parsed = entry.body ?? tryParseJson(entry.text ?? '');
   const body = isRecord(parsed) ? parsed : {};
   const { action, kind, term } = readRoute(entry);
   const named = term === undefined ? undefined : find(cluster, engine, kind, term);
@@ -117,14 +118,6 @@ function createdObject(
   const query = new URLSearchParams(splitPath(entry.path).query);
   const name = kind === 'fault' ? body.kind : (body.Name ?? body.name ?? body.Hostname ?? query.get('name'));
   return typeof name === 'string' && name !== '' ? { kind, name: name.slice(0, 200) } : undefined;
-}
-
-function parse(text: string | undefined): unknown {
-  try {
-    return JSON.parse(text ?? '');
-  } catch {
-    return undefined;
-  }
 }
 
 function find(

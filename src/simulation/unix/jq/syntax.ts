@@ -286,27 +286,16 @@ class Parser {
   }
 
   #sum(): Filter {
-    let left = this.#product();
-    for (
-      let operator = this.#token.text;
-      this.#token.kind === 'sign' && /^[-+]$/.test(operator);
-      operator = this.#token.text
-    ) {
-      this.#go();
-      left = { type: 'binary', operator, left, right: this.#product() };
-    }
-    return left;
+    return this.#operations(['+', '-'], () => this.#operations(['*', '/', '%'], () => this.#postfix()));
   }
 
-  #product(): Filter {
-    let left = this.#postfix();
-    for (
-      let operator = this.#token.text;
-      this.#token.kind === 'sign' && /^[*/%]$/.test(operator);
-      operator = this.#token.text
-    ) {
+  /** Reads operands with these signs between them, and joins them from the left. */
+  #operations(signs: readonly string[], readOperand: () => Filter): Filter {
+    let left = readOperand();
+    while (this.#token.kind === 'sign' && signs.includes(this.#token.text)) {
+      const operator = this.#token.text;
       this.#go();
-      left = { type: 'binary', operator, left, right: this.#postfix() };
+      left = { type: 'binary', operator, left, right: readOperand() };
     }
     return left;
   }

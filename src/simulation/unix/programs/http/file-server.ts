@@ -3,7 +3,7 @@ import { normalizePath } from '../../files/file-system';
 import { pythonAccess } from '../../log-time';
 import { readOptions } from '../../options';
 import type { HttpAnswer, Process, Program } from '../../process';
-import { forever } from '../../process';
+import { serveUntilSignal } from '../../process';
 import { finish } from '../../run-command';
 import type { HttpRequest } from './http';
 
@@ -79,12 +79,7 @@ export const httpd: Program = function* (process) {
     return { status: 200, headers: { 'content-type': type }, body };
   });
   if (!options.has('f')) return 0;
-  try {
-    yield forever;
-  } finally {
-    stop?.();
-  }
-  return 0;
+  return yield* serveUntilSignal(stop);
 };
 
 /**
@@ -146,10 +141,5 @@ export const pythonServer: Program = function* (process) {
     if (!request.isProbe) process.stderr(pythonAccess(sim.now, request, answer.status));
     return answer;
   });
-  try {
-    yield forever;
-  } finally {
-    stop?.();
-  }
-  return 0;
+  return yield* serveUntilSignal(stop);
 };

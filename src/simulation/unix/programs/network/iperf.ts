@@ -1,7 +1,7 @@
 import { second } from '../../../runtime';
 import { readOptions } from '../../options';
 import type { Process, Program, Wait } from '../../process';
-import { forever, sleep } from '../../process';
+import { forever, serveUntilSignal, sleep } from '../../process';
 import type { Run } from '../../run-command';
 import { connect, failureText } from './connection';
 
@@ -20,12 +20,7 @@ function* serve(process: Process, port: number): Run {
     if (isThree) process.stdout(waiting());
     return { status: 200, headers: {}, body: '' };
   });
-  try {
-    yield forever as Wait;
-  } finally {
-    stop?.();
-  }
-  return 0;
+  return yield* serveUntilSignal(stop);
 }
 
 /**

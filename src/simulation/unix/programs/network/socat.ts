@@ -1,7 +1,7 @@
 import { derive } from '../../derive';
 import { readOptions } from '../../options';
 import type { HttpAnswer, Program } from '../../process';
-import { forever } from '../../process';
+import { serveUntilSignal } from '../../process';
 import { hostAddresses } from '../dns/dns-client';
 import { netcatListen } from './listen';
 import { nc } from './nc';
@@ -23,12 +23,7 @@ const forward = (port: number, host: string, target: number): Program =>
       isBusy = false;
       return outcome.kind === 'answer' ? outcome : closed;
     });
-    try {
-      yield forever;
-    } finally {
-      stop?.();
-    }
-    return 0;
+    return yield* serveUntilSignal(stop);
   };
 
 /**
