@@ -1,4 +1,5 @@
 // The directives that make nginx resolve a server's name while it runs, and change nothing else about the route.
+// biome-ignore lint/style/noRestrictedImports: users read the pattern, and RegExp.escape writes hex codes
 import { escapeRegExp } from 'es-toolkit/string';
 import type { Directive } from './conf';
 import { nginxDirectivesNamed } from './conf';

@@ -1,3 +1,4 @@
+// biome-ignore lint/style/noRestrictedImports: POSIX expressions lack the hex codes of RegExp.escape
 import { escapeRegExp } from 'es-toolkit/string';
 import type { Run } from '../../run-command';
 import { substitutionPath } from '../beside';
