@@ -60,6 +60,7 @@ for (const [cause, examples] of await loadExamples()) {
       const { bad, marks, fine, repairs, reveals = [] } = example;
       const before = await check(bad, example);
       const problem = before.find((one) => isOfCause(one) && bad.slice(one.range.start, one.range.end) === marks);
+      expect(problem, bad).toBeDefined();
       const step = problem?.fixes[0] && findFileStep(problem.fixes[0]);
       if (repairs) expect(applyEdits(bad, step?.edits ?? [])).toBe(fine);
       if (!step) continue;
