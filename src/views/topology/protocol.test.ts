@@ -33,7 +33,7 @@ describe("messages from the topology's webview", () => {
       expect(readFromPage(message)).toBeUndefined();
   });
 
-  it("parsing an arbitrary message from the topology's webview never throws", async () => {
-    await fc.assert(fc.property(fc.anything(), (message) => void readFromPage(message)));
+  it("rejects an arbitrary message from the topology's webview", async () => {
+    await fc.assert(fc.property(fc.anything(), (message) => void expect(readFromPage(message)).toBeUndefined()));
   });
 });
