@@ -125,14 +125,15 @@ describe('a route', () => {
   });
 
   it.each([
-    site(['edge'], { 'traefik.http.services.web.loadbalancer.server.port': '81' }),
-    site(['lonely'], { 'traefik.swarm.network': 'edge' }),
-    { ...site(['edge']), command: ['sh', '-c', 'exit 3'] },
-  ])('that didn’t arrive before isn’t lost with its proxy’s provider (%#)', async (web) => {
+    ['arrives', site(['edge']), ['lost-server:shop_web']],
+    ['has a wrong port', site(['edge'], { 'traefik.http.services.web.loadbalancer.server.port': '81' }), []],
+    ['has a wrong network', site(['lonely'], { 'traefik.swarm.network': 'edge' }), []],
+    ['crashes', { ...site(['edge']), command: ['sh', '-c', 'exit 3'] }, []],
+  ])('is lost with its proxy’s provider only if it arrived before: it %s', async (_, web, expected) => {
     const withoutProvider = traefik({ command: ['--entrypoints.web.address=:80'] });
 
     const stops = await codesOf(stack({ traefik: traefik(), web }), stack({ traefik: withoutProvider, web }));
-    expect(stops).not.toContain('lost-server:shop_web');
+    expect(stops).toEqual(expected);
   });
 });
 

@@ -77,7 +77,12 @@ describe("a route's labels", () => {
 
   it("aren't lost if the containers only get them too, while the route can't be tried", async () => {
     const deploy = { ...web.deploy, replicas: 0 };
-    expect(await changesTo({ deploy, labels: web.deploy.labels })).not.toContain('s_web lost');
+    const { of, changes } = await change(
+      { s: { proxy, web } },
+      { s: { proxy, web: { ...web, deploy, labels: web.deploy.labels } } },
+    );
+    expect(of('s_web')).toMatchObject({ result: 'not checked' });
+    expect(changes).not.toContain('s_web lost');
   });
 });
 

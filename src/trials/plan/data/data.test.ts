@@ -154,8 +154,13 @@ describe('all tools agree on where a mount keeps its data', () => {
   });
 
   it('check is quiet about local data if the cluster has one node', () => {
-    const cluster = describedCluster('nodes: [{name: only, role: manager}]');
-    expect(checkStacks([{ stack: load(stackOn()) }], { cluster }).map(({ code }) => code)).not.toContain('local-data');
+    const codesOn = (nodes: string) =>
+      checkStacks([{ stack: load(stackOn()) }], { cluster: describedCluster(`nodes: ${nodes}`) }).map(
+        ({ code }) => code,
+      );
+
+    expect(codesOn('[{name: one, role: manager}, {name: two, role: worker}]')).toContain('local-data');
+    expect(codesOn('[{name: only, role: manager}]')).not.toContain('local-data');
   });
 });
 
