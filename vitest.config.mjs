@@ -40,7 +40,7 @@ export default defineConfig({
     // These limits only end a test that hangs. A busy machine is ten times as slow, so no test sets a limit of its own.
     testTimeout: 240_000,
     hookTimeout: 240_000,
-    expect: { poll: { timeout: 90_000 } },
+    expect: { requireAssertions: true, poll: { timeout: 90_000 } },
     // Two workers: the project is developed on small machines, and a property test is CPU-bound.
     maxWorkers: 2,
     // A second run takes half the time, since it finds the modules as they were compiled for the first.

@@ -457,8 +457,8 @@ function act(world: World, actions: Iterable<Action>): void {
 
 function checkAnswer({ status, json }: EngineResponse): void {
   const message = String((json as { message?: unknown } | undefined)?.message ?? '');
-  if (status >= 500 && !/rpc error|not a swarm manager|^network \w+ not found/.test(message))
-    throw new Error(`${status} ${message}`);
+  if (status >= 500)
+    expect(message, `status ${status}`).toMatch(/rpc error|not a swarm manager|^network \w+ not found/);
 }
 
 /** Serializes the managers' store and the engines' containers for comparison. */
@@ -537,12 +537,15 @@ function hasRoom(store: Store, nodeID: string, wanted: StoredTask): boolean {
 
 describe('a whole cluster under random histories', () => {
   it('ORCH-12, ORCH-13, ORCH-56, ORCH-87, SCHED-12, SCHED-16, ALLOC-42: random requests never double-book a slot, port, address or CPU', async () => {
+    let placed = 0;
     await fc.assert(
       fc.property(config, history(25, requests), (given, steps) => {
-        play(given, steps, true);
+        const { store } = play(given, steps, true);
+        placed += [...store.all('task')].filter(({ NodeID }) => NodeID).length;
       }),
       { numRuns: 60 },
     );
+    expect(placed).toBeGreaterThan(0);
   });
 
   it('ORCH-22, ORCH-30, ORCH-71, CTRL-8: services converge after random faults, and task history stays within its limit', async () => {

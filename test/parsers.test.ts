@@ -1,4 +1,5 @@
 import fs from 'node:fs';
+import { attempt } from 'es-toolkit/util';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseDuration } from '../src/formats/duration';
@@ -171,16 +172,10 @@ describe('fuzzing the parsers', () => {
     async (_, [parse, ...texts]) => {
       const property = fc.property(fc.constantFrom(...texts), fc.array(change, { maxLength: 4 }), (text, changes) => {
         const given = decodeTextFile(new TextEncoder().encode(changed(text, changes)));
-        try {
-          parse(given);
-        } catch (error) {
-          // These error types indicate a bug in the parser, not a deliberate refusal.
-          expect(
-            [TypeError, RangeError, ReferenceError].some((kind) => error instanceof kind),
-            String(error),
-          ).toBe(false);
-          expect((error as Error).message).not.toBe('');
-        }
+        const [error] = attempt<unknown, Error>(() => parse(given));
+        // These error types indicate a bug in the parser, not a deliberate refusal.
+        for (const kind of [TypeError, RangeError, ReferenceError]) expect(error).not.toBeInstanceOf(kind);
+        expect(error?.message).not.toBe('');
       });
       await fc.assert(property, runs);
     },

@@ -19,7 +19,7 @@ it("an aborted sleep() returns without waiting for the simulation's thread", asy
   const woken = new AbortController();
   const slept = simulation.clock.sleep(1_000_000, woken.signal);
   woken.abort();
-  await slept;
+  await expect(slept).resolves.toBeUndefined();
 });
 
 it('isRefusal recognizes an EngineApiError from another bundle', () => {

@@ -44,9 +44,8 @@ it('a mistyped number is hidden if the line says what it is', () => {
 it('exactly one check digit makes a card number', async () => {
   const digits = fc.string({ unit: fc.constantFrom(...'0123456789'), minLength: 14, maxLength: 14 });
   const isHidden = (number: string) => hidePersonalData(number) !== number;
-  const law = fc.property(
-    digits,
-    (start) => [...'0123456789'].filter((last) => isHidden(`4${start}${last}`)).length === 1,
-  );
+  const law = fc.property(digits, (start) => {
+    expect([...'0123456789'].filter((last) => isHidden(`4${start}${last}`))).toHaveLength(1);
+  });
   await fc.assert(law, { seed: 45 });
 });

@@ -147,6 +147,7 @@ describe('malformed API requests', () => {
 
   for (const [path, body] of bodies) {
     it(`${path} accepts a field of any type or refuses it with a Docker error, and a refusal changes nothing`, async () => {
+      let refusals = 0;
       for (const put of odd) {
         for (const bad of broken(body, put)) {
           const before = await state();
@@ -159,8 +160,10 @@ describe('malformed API requests', () => {
           const { message } = json as { message: string };
           expect(message).not.toMatch(/undefined|is not a function|Cannot read|\[object|call stack/);
           expect(await state()).toBe(before);
+          refusals++;
         }
       }
+      expect(refusals).toBeGreaterThan(0);
     });
   }
 

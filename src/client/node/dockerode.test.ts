@@ -111,7 +111,7 @@ describe('dockerode over the in-process transport', () => {
       shown += String(chunk);
     });
     stream.write('echo said\n');
-    await until(async () => /^said\r$/m.test(shown));
+    await expect.poll(() => shown).toMatch(/^said\r$/m);
     stream.end();
   });
 });

@@ -206,8 +206,14 @@ describe("the editor's session with a cluster", () => {
   });
 
   it('the session powers on a node by sending the request to another node', async () => {
-    const client = of({ one: node(() => off), two: node(() => ok(undefined)) }).client();
+    const asked: string[] = [];
+    const two = node(({ path }) => {
+      asked.push(path);
+      return ok(undefined);
+    });
+    const client = of({ one: node(() => off), two }).client();
     await client.lab.power('one', 'on');
+    expect(asked).toEqual([expect.stringContaining('/one/power')]);
   });
 
   it("the session throws the first node's error if no node can serve a request", async () => {

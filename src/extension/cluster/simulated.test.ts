@@ -126,8 +126,9 @@ describe('the cluster model on a simulated cluster', () => {
     const current = new Set(
       (await client.tasks.list({ service: [ID], '_up-to-date': ['true'] })).map((task) => task.ID),
     );
-    for (const task of await client.tasks.list({ service: [ID] }))
-      expect(hasVersionOf(task, service)).toBe(current.has(task.ID));
+    const tasks = await client.tasks.list({ service: [ID] });
+    expect(tasks).not.toEqual([]);
+    for (const task of tasks) expect(hasVersionOf(task, service)).toBe(current.has(task.ID));
     model.stop();
     await session.close();
   });

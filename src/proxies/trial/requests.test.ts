@@ -8,7 +8,9 @@ it.each([
   String.raw`\.(?:php|phar)$`,
   String.raw`^/(?!admin)[A-F]{3,5}/\d{2}$`,
 ])('builds texts that match %s', (pattern) => {
-  for (const example of examplesOf(pattern)) expect(example).toMatch(new RegExp(pattern));
+  const examples = examplesOf(pattern);
+  expect(examples).not.toEqual([]);
+  for (const example of examples) expect(example).toMatch(new RegExp(pattern));
 });
 
 it('keeps the example of a huge repetition short', () => {

@@ -138,6 +138,7 @@ it('no fix changes the spec of another service, unless its title names that', as
     return new Map(Object.keys(config.services).map((name) => [name, wantedSpec(name, config, 'shop')]));
   };
 
+  let compared = 0;
   const property = fc.property(stacks, (text) => {
     const before = specsOf(text);
     for (const { entry, fixes } of checkTexts(text)) {
@@ -146,8 +147,10 @@ it('no fix changes the spec of another service, unless its title names that', as
         const after = specsOf(applyEdits(text, editsOf(fix)));
         const others = [...before.keys()].filter((name) => name !== entry && !english(title).includes(name));
         for (const name of others) expect(after.get(name), english(title)).toEqual(before.get(name));
+        compared += others.length;
       }
     }
   });
   await fc.assert(property, { numRuns: 40 });
+  expect(compared).toBeGreaterThan(0);
 });

@@ -101,7 +101,7 @@ describe('TALK-19: Tab completion in the shell', () => {
     ['docker service create \\\n  --name x \\\n  --endpoint-mode dn|', ['dnsrr']],
     ['if docker network rm pr|', ['proxy']],
   ])('Tab offers the expected completions at the | in: %s', async (line, expected) => {
-    if (expected) expect(await at(line)).toEqual(expected);
+    expect(await at(line)).toEqual(expected);
   });
 
   it("Tab after docker --a lists its subcommands' matching options, but inserts none", async () => {
@@ -126,13 +126,15 @@ describe('parsing the command at the cursor', () => {
     expect(commandAt(line.slice(0, place), place)).toMatchObject({ words, word });
   });
 
-  it('commandAt never throws on random shell syntax', () => {
+  it('commandAt finds a word that starts at or before the cursor in random shell syntax', () => {
     const pieces = ['$(', ')', '"', "'", '\\', '\n', '|', '#', ' ', 'a', '`', '>', '&&', '{'];
     let seed = 7;
     const next = () => (seed = (seed * 48_271) % 0x7fffffff);
     for (let turn = 0; turn < 2_000; turn++) {
       const text = Array.from({ length: next() % 12 }, () => pieces[next() % pieces.length]).join('');
-      for (let place = 0; place <= text.length; place++) commandAt(text, place);
+      const places = Array.from({ length: text.length + 1 }, (_, place) => place);
+      const wrong = places.filter((place) => commandAt(text, place).from > place);
+      expect(wrong, text).toEqual([]);
     }
   });
 });

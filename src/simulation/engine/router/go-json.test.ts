@@ -121,15 +121,18 @@ describe('decoding JSON as Go does', () => {
 
   it('the JSON decoder throws only GoTypeError, for any JSON value and kind of body', async () => {
     const kinds: BodyKind[] = ['service', 'node', 'swarm', 'init', 'join', 'network', 'connect', 'container', 'exec'];
+    let refusals = 0;
     await fc.assert(
       fc.property(fc.jsonValue(), fc.constantFrom(...kinds), (value, kind) => {
         try {
           decodeGo(value, bodyType(kind, profiles['28']));
         } catch (error) {
           expect(error).toBeInstanceOf(GoTypeError);
+          refusals++;
         }
       }),
     );
+    expect(refusals).toBeGreaterThan(0);
   });
 });
 

@@ -372,8 +372,10 @@ describe('the store without a quorum', () => {
   });
 
   it('CTRL-8: a watcher or timer that is stopped while there is no quorum never runs', () => {
-    const watch = store.watch(['service'], () => expect.unreachable());
-    const timer = store.after(0, () => expect.unreachable());
+    const ran: string[] = [];
+    const watch = store.watch(['service'], () => ran.push('stopped watcher'));
+    const timer = store.after(0, () => ran.push('cancelled timer'));
+    store.after(0, () => ran.push('other timer'));
     store.update((tx) => tx.create('service', service('a', 'a')));
     refuse();
     sim.runFor(1_000);
@@ -381,5 +383,6 @@ describe('the store without a quorum', () => {
     timer.cancel();
     allow();
     sim.runFor(1_000);
+    expect(ran).toEqual(['other timer']);
   });
 });

@@ -80,10 +80,12 @@ it.each([
   expect(await deployedBy(text, file)).toBe(expected);
 });
 
-it('reads any text to its end', async () => {
+it('reads any text to its end, and keeps the commands before it', async () => {
   const piece = fc.constantFrom(...'"\'`\\$(){}<>|&;#\n =', '<<a', 'docker ', 'for a in b c;', 'done', 'a');
   await fc.assert(
-    fc.property(fc.array(piece, { maxLength: 40 }), (pieces) => Array.isArray(readShell(pieces.join('')))),
+    fc.property(fc.array(piece, { maxLength: 40 }), (pieces) => {
+      expect(readShell(`run first\n${pieces.join('')}`)[0]?.words).toEqual(['run', 'first']);
+    }),
   );
 });
 
@@ -94,5 +96,9 @@ it('stops repeating loops within loops', () => {
 
 it('joins two values into a pattern that fits both', async () => {
   const value = fc.stringMatching(/^[ab]{0,5}$/);
-  await fc.assert(fc.property(value, value, (a, b) => [a, b].every((text) => fitsPattern(joinValues(a, b), text))));
+  await fc.assert(
+    fc.property(value, value, (a, b) => {
+      expect([a, b].filter((text) => fitsPattern(joinValues(a, b), text))).toEqual([a, b]);
+    }),
+  );
 });

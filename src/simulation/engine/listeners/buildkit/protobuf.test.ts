@@ -22,13 +22,15 @@ it.each(['08', '0880', '1205ab', '0b', '0000', `08${'80'.repeat(10)}01`])(
 );
 
 it('the protobuf reader either parses random bytes or throws "invalid wire-format"', async () => {
+  const errors = new Set<string>();
   await fc.assert(
     fc.property(fc.uint8Array(), (bytes) => {
       try {
         new Message(Buffer.from(bytes)).map(1);
       } catch (error) {
-        expect(String(error)).toContain('invalid wire-format');
+        errors.add(String(error));
       }
     }),
   );
+  expect([...errors]).toEqual([expect.stringContaining('invalid wire-format')]);
 });
