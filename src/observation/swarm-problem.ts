@@ -69,6 +69,8 @@ export interface Unchecked extends Message {
   readonly topic?: Message;
   /** True for a doubt that the logs raise now, which even the short report of a release prints. */
   readonly isNews?: boolean;
+  /** The test whose results take its place. */
+  readonly test?: 'probe' | 'what-if';
 }
 
 export const markAsNews = (line: Message): Unchecked => ({ ...line, isNews: true });

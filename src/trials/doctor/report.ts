@@ -116,7 +116,10 @@ export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Conn
     throw new Error(`the swarm has no stack ${stack}${stacks && `. It has ${stacks}`}`);
   }
   const diagnosis = diagnose(swarm, stackServiceFilter(stack));
-  const unchecked = [...diagnosis.unchecked, ...listOpenQuestions(swarm, stack, connections, [], allTopics)];
+  const unchecked: Unchecked[] = [
+    ...diagnosis.unchecked,
+    ...listOpenQuestions(swarm, stack, connections, [], allTopics),
+  ];
   let specProblems: Problem[] = [];
   let awaitedBy: ReportScope['awaitedBy'];
   try {
@@ -137,8 +140,8 @@ export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Conn
     );
   }
   unchecked.push(
-    standingLimit(say('traffic between nodes (--probe)'), traffic),
-    standingLimit(say('the loss of a node (--what-if)'), powerLoss),
+    { ...standingLimit(say('traffic between nodes (--probe)'), traffic), test: 'probe' },
+    { ...standingLimit(say('the loss of a node (--what-if)'), powerLoss), test: 'what-if' },
     standingLimit(
       say('free disk space'),
       say(
@@ -262,13 +265,13 @@ export function reportOfSnapshot(
   return { ...report, unchecked: [...open, ...report.unchecked] };
 }
 
-const replaced = ({ unchecked }: Examination, old: Message, by: readonly Message[]) =>
-  unchecked.flatMap((item) => (item.text === old.text ? by : [item]));
+const replaced = ({ unchecked }: Examination, test: Unchecked['test'], by: readonly Message[]) =>
+  unchecked.flatMap((item) => (item.test === test ? by : [item]));
 
 export const withWhatIf = (report: Examination, { losses, unchecked }: WhatIf): Examination => ({
   ...report,
   whatIf: losses,
-  unchecked: replaced(report, powerLoss, unchecked),
+  unchecked: replaced(report, 'what-if', unchecked),
 });
 
 /** Returns the names of the servers whose ports would decide something in a report. */
@@ -288,7 +291,7 @@ export const withProbe = (report: Examination, probed: ProbeResult): Examination
   ...report,
   probe: probed.matrix,
   problems: mergeByCause(settleByProbe(report.problems, probed)),
-  unchecked: replaced(report, traffic, probed.unchecked),
+  unchecked: replaced(report, 'probe', probed.unchecked),
 });
 
 /** Adds an error for a requested test that didn't run, so that scripts don't mistake it for a pass. */

@@ -2,6 +2,7 @@
 
 import type { Service, Task } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
+import { isRefusal } from '../../client/transport';
 import type { Observation, SwarmProblem } from '../../diagnosis';
 import { readObservation, stateOf } from '../../diagnosis';
 import { latestChange, readEndOfLog } from '../../diagnosis/read';
@@ -16,7 +17,7 @@ import { publishesPorts } from '../../observation/ends';
 import { withMemory } from '../../observation/history/memory';
 import { LogReader } from '../../observation/logs';
 import { byID, tasksByService } from '../../observation/observation';
-import { forEachConcurrently, withTimeout } from '../../observation/requests';
+import { forEachConcurrently, NoAnswer, withTimeout } from '../../observation/requests';
 import { quoteErrorLine } from '../../rules/tasks/failures';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import { imageLabel } from '../../stack/convert/namespace';
@@ -143,7 +144,7 @@ export async function waitForStack(
     const seen = await withTimeout(requestTimeout, () => pollStack(client, stack)).catch((error: Error) => error);
     if (seen instanceof Error) {
       problem = shownText(seen.message);
-      const limit = /leader|deadline|no answer/i.test(problem) ? timeout : Math.min(timeout, times.contact);
+      const limit = mayRecover(seen) ? timeout : Math.min(timeout, times.contact);
       if (!verdict && elapsed() >= limit) throw seen;
       watch.interrupt();
       progress?.(say("The swarm can't be read right now, but Swarmscope keeps waiting: {0}", problem));
@@ -226,6 +227,13 @@ export async function waitForStack(
   if (problem === undefined) look ??= await examine(host);
   return completeWait({ ...report, problems }, sites, look);
 }
+
+/** Docker has no status of its own for an election, so only its words show one. */
+const electionError = /leader|deadline/i;
+
+/** True if the engine is only slow or lacks a leader, so that even the first contact is worth the whole timeout. */
+const mayRecover = (error: Error): boolean =>
+  error instanceof NoAnswer || (isRefusal(error) && electionError.test(error.message));
 
 /** A proxy reads labels only now and then, and a new label replaces no task whose uptime would give it the time. */
 function hasNewLabels(services: readonly Service[], before: Observation): boolean {

@@ -1,6 +1,6 @@
 // Finds the problems of a wait among those that the plan of the same release has let pass.
 
-import { english } from '../../formats/message';
+import { isEqual } from 'es-toolkit/predicate';
 import type { SwarmProblem } from '../../observation/swarm-problem';
 import type { Judgement } from '../../problems/judgement';
 import type { Problem } from '../../problems/problem';
@@ -49,7 +49,7 @@ function coversConnection(planned: Judgement, connection: TriedConnection): bool
 
   // A plan lists one of a service's connections for each cause.
   const old = problem.connection;
-  if (cause && old.result === 'fails' && old.cause && english(old.cause) === english(cause)) return true;
+  if (cause && old.result === 'fails' && isEqual(old.cause, cause)) return true;
   if (old.kind !== kind || old.host !== host) return false;
   return (kind === 'reference' && old.port === connection.port) || sharesCode(planned, connectionCodes(connection));
 }

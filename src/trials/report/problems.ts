@@ -95,12 +95,13 @@ function worstFirst(problems: readonly ReportedProblem[]): ReportedProblem[] {
 }
 
 function describe({ plan, judgement }: Found, words: Words): ReportedProblem {
-  const { problem, clause, age, excuse } = judgement;
+  const { problem, clause, age, level, excuse } = judgement;
   const entry = {
     ...entryOf(judgement, words),
     kind: problem.kind,
     clause,
     isOld: age === 'old' || excuse === 'unknown-age',
+    isCertain: isDataProblem(problem) && problem.isCertain && level !== 'doubt',
   };
   if (problem.kind === 'refusal') return { ...entry, ...describeRefusal(judgement, plan, words) };
   if (isDataProblem(problem) && !excuse)

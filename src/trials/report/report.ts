@@ -43,6 +43,8 @@ export interface ReportedProblem extends Entry {
   readonly clause?: string | undefined;
   /** True if the swarm has it without the change too. */
   readonly isOld?: boolean;
+  /** True if it is about data that is sure to stay behind. */
+  readonly isCertain?: boolean;
   /** The comments that would accept it, if each of its problems has one. */
   readonly comments?: readonly string[];
 }

@@ -3,12 +3,14 @@
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/swarm-problem';
+import type { Judgement } from '../../problems/judgement';
 import { stops } from '../../problems/judgement';
 import { breaks, byLevel } from '../../problems/level';
 import { causeOf } from '../../rules/codes';
 import { serviceOrder } from '../../rules/ports/service-order';
 import { defaultedValue } from '../../rules/variables/defaulted-value';
 import { emptiedValue } from '../../rules/variables/emptied-value';
+import { isBrokenConnection } from '../plan/connection-problem';
 import type { JudgedPlan } from '../plan/plan';
 import {
   doubtsAndLimits,
@@ -80,20 +82,22 @@ function successHeadline(plan: JudgedPlan): string {
   return clauses.join(', ');
 }
 
-const severalConnections: Readonly<Record<string, string>> = {
-  'a connection would fail': 'connections would fail',
-  'a connection fails already': 'connections fail already',
-};
-
 export function listDrawbacks(plan: JudgedPlan): string[] {
   const drawbacks = listedIn(plan).filter(
     (one) => stops(one) || breaks(one.age === 'old' ? one.problem : one) || causeOf(one)?.isInHeadline,
   );
 
-  return [...Map.groupBy(drawbacks.sort(byLevel), ({ clause = 'the plan has a warning' }) => clause)].map(
-    ([clause, { length }]) =>
-      length > 1 && severalConnections[clause] ? `${length} ${severalConnections[clause]}` : clause,
-  );
+  const alike = Map.groupBy(drawbacks.sort(byLevel), ({ clause = 'the plan has a warning' }) => clause);
+  return [...alike].map(([clause, same]) => countConnections(same) ?? clause);
+}
+
+/** Returns the clause for several connections that fail already, or that would fail. */
+function countConnections([first, ...others]: readonly Judgement[]): string | undefined {
+  if (!first || others.length === 0 || first.problem.kind !== 'connection') return undefined;
+
+  const count = others.length + 1;
+  if (first.excuse === 'in-swarm') return `${count} connections fail already`;
+  return isBrokenConnection(first.problem) ? `${count} connections would fail` : undefined;
 }
 
 function describeWorst(plan: JudgedPlan, problems: readonly ReportedProblem[]): Message {
@@ -124,7 +128,7 @@ export const describeReadiness = ({ settledAt }: JudgedPlan): Message =>
     : say('All services would be ready after {0}.', seconds(settledAt));
 
 function describeProblem(
-  { kind, code, level, clause, isOld, message }: ReportedProblem,
+  { kind, code, level, isCertain, isOld, message }: ReportedProblem,
   all: readonly ReportedProblem[],
 ): Message {
   if (isOld)
@@ -132,7 +136,7 @@ function describeProblem(
       ? say('The tasks would run, but not all connections work.')
       : say('The tasks would run, but the files have errors.');
   if (kind === 'data')
-    return clause === 'data stays behind'
+    return isCertain
       ? say('The tasks would start, but their existing data stays behind in the old storage.')
       : say('The tasks would start, but their existing data may stay behind in the old storage.');
 
