@@ -144,7 +144,7 @@ const tests = {
     return expectRun(['images', at('unset.yml')], /needs a value for NO_TAG/, 1);
   },
   'chaos accepts a relative path with a backslash': () =>
-    expectRun(['chaos', '--for', '5s', '.\\shop.yml'], /Nothing was violated/),
+    expectRun(['chaos', '--for', '5s', '.\\shop.yml'], /the test has passed/),
   'test runs a scenario file': () => expectRun(['test', at('shop.swarmtest.yml')], /1 passed/),
   'sh runs a script that takes Windows paths': () =>
     expectRun(['sh', '--nodes', '1', at('up.sh'), at('shop.yml')], /welcome \/[a-z]\/.*\/home/),

@@ -1,17 +1,18 @@
-import { oneLineIn } from '../formats/one-line';
+import { stops } from '../problems/judgement';
 import { withImageRecords } from '../simulation/daemon/images/images-text';
 import { completeProject } from '../trials/analysis/complete';
 import { confineToRepository } from '../trials/analysis/node-paths';
 import { findKnownProfile } from '../trials/analysis/trial';
 import { hasMissingInputs } from '../trials/complete/fitting/complete-stack';
 import { defaultChaosLimits } from '../trials/exercises/chaos/chaos';
+import { judgeChaos, reportOfChaos } from '../trials/exercises/chaos/report';
 import { tryChaos } from '../trials/exercises/chaos/stack-chaos';
-import { chaosText } from '../trials/exercises/chaos/text';
-import { assumptionLines } from '../trials/report/plan-text';
+import { reportText } from '../trials/report/text';
 import { parseDurationOption, wholeNumber } from './arguments';
 import { openOneStack } from './open';
 import { printHelp } from './options/help';
 import { readCommandLine } from './options/read';
+import { paletteOf } from './palette';
 import { Progress } from './plans/progress';
 import { missingHelp, printTrial, readRequest } from './try-stack';
 import { UsageError } from './usage';
@@ -62,10 +63,8 @@ export async function chaos(args: readonly string[]): Promise<number> {
     });
 
     const report = await outside.hiddenIn(whole, shown);
-    return {
-      report,
-      text: [...assumptionLines(report), chaosText(oneLineIn(report))].join('\n'),
-      status: report.violations.length === 0 ? 0 : 1,
-    };
+    const judgements = judgeChaos(report);
+    const text = reportText(reportOfChaos(report, judgements), paletteOf());
+    return { report, text, status: Number(judgements.some(stops)) };
   });
 }

@@ -103,5 +103,8 @@ export default async function walk(workbench, step) {
     await workbench.answer('Enter a random seed', '7');
     await workbench.webview('h2:has-text("Faults")');
     await workbench.shot('chaos');
+    await workbench.themeOfShots('light');
+    await workbench.shot('chaos-light');
+    await workbench.themeOfShots('dark');
   });
 }

@@ -57,6 +57,7 @@ export function openPlanPanel(
     // Scripts can't run despite this option: the plan page has none, and its content security policy forbids them.
     enableScripts: true,
     enableCommandUris: [applyOffer.id, 'openPlace', ...commands].map((command) => `swarmscope.${command}`),
+    enableFindWidget: true,
     localResourceRoots: [],
   });
   panel.iconPath = new vscode.ThemeIcon('checklist');

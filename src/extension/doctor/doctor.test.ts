@@ -8,7 +8,7 @@ import { readForReport } from '../../trials/doctor/read-for-report';
 import { ClusterModel } from '../../views/model/cluster-model';
 import { sicknessText } from '../../views/model/sickness';
 import type { App } from '../app';
-import { toPageReport } from './page';
+import { drawDiagnosis } from './page';
 import { splitAtPlaces } from './places';
 import { ReportWatch } from './report-watch';
 
@@ -26,7 +26,7 @@ async function open(services: Services) {
     const swarm = await readForReport(client, {});
     const report = await fullReport({ swarm, state: await client.lab.state(), host: nodeTimers });
     const watch = new ReportWatch(model, swarm, report.problems);
-    return { report, watch, ...toPageReport({ model } as App, report, swarm) };
+    return { report, watch, ...drawDiagnosis({ model } as App, report, swarm) };
   };
   const pass = async (milliseconds = 120_000) => {
     await trial.pass(milliseconds);
@@ -37,7 +37,7 @@ async function open(services: Services) {
 
 it('advice for a stack is a button, and names no command or option of swarmscope', async () => {
   const { client, model, diagnose } = await open({ web: { image: 'ngnix:1.27' }, db: postgres() });
-  const { report, page, links } = await diagnose();
+  const { report, html, links } = await diagnose();
   expect(report.problems.map(({ command }) => command)).toEqual([
     'swarmscope plan --stack s FILE',
     'docker node promote NODE OTHER',
@@ -45,10 +45,11 @@ it('advice for a stack is a button, and names no command or option of swarmscope
   ]);
   expect(report.unchecked.map(english).join()).toContain('--probe');
 
-  expect(JSON.stringify(page)).not.toMatch(/swarmscope|--probe|--what-if/);
+  expect(html).not.toMatch(/swarmscope|--probe|--what-if/);
   expect(JSON.stringify([...links.values()].map(({ argument }) => argument))).not.toContain('swarmscope');
-  expect(page.cards[1]?.command).toBe('docker node promote NODE OTHER');
-  expect(page.cards.map((card) => links.get(card.links[0]!.id)?.argument)).toMatchObject([
+  expect(html).toContain('<pre class="command">docker node promote NODE OTHER</pre>');
+  const firstButtons = [...html.matchAll(/(?<!<\/button>)<button id="(.+?)"/g)].map(([, id = '']) => links.get(id));
+  expect(firstButtons.map((link) => link?.argument)).toMatchObject([
     { remedy: 'openStackFile', stack: 's' },
     { remedy: 'promoteNode' },
     { remedy: 'openStackFile', stack: 's' },
@@ -61,9 +62,9 @@ it('advice for a stack is a button, and names no command or option of swarmscope
 
 it('a line of a mounted file is a link, but a line of a file in the image and a URL are text', async () => {
   const { client, diagnose } = await open({ edge: nginx('location / { proxy_pass http://api:81; }'), api: whoami() });
-  const { page, links } = await diagnose();
-  const link = page.cards[0]?.message.find((part) => typeof part !== 'string');
-  expect(links.get(link?.id ?? '')).toMatchObject({
+  const { html, links } = await diagnose();
+  const [, id = ''] = /<a id="(.+?)"/.exec(html) ?? [];
+  expect(links.get(id)).toMatchObject({
     command: 'swarmscope.openPlace',
     argument: { connection: { service: 's_edge', declaredIn: { path: '/etc/nginx/conf.d/default.conf', line: 1 } } },
   });

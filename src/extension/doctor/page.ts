@@ -4,89 +4,75 @@ import { oneLine } from '../../formats/one-line';
 import { placeText } from '../../formats/place';
 import { byID } from '../../observation/observation';
 import { aboutService } from '../../observation/swarm-problem';
-import { toSeverity } from '../../problems/judgement';
+import type { Judgement } from '../../problems/judgement';
 import { judgeSwarm } from '../../trials/doctor/judged';
 import type { Examination } from '../../trials/doctor/report';
-import { headlineOf, tablesOf } from '../../trials/doctor/sections';
+import { reportOfSwarm } from '../../trials/report/of-swarm';
+import type { Entry } from '../../trials/report/report';
+import { entryOf } from '../../trials/report/report';
 import { editorText } from '../../views/model/editor-text';
 import { t } from '../../views/model/l10n';
-import { levelWord } from '../../views/model/level-word';
 import { editorCommand } from '../../views/model/remedies';
 import type { App } from '../app';
 import { remedyButtons, remedyCommand } from '../commands/remedies';
+import { htmlText } from '../stacks/model/html';
+import { reportParts } from '../stacks/model/plan-entries';
+import { noLinks } from '../stacks/model/plan-links';
+import type { MountedPlace } from './places';
 import { splitAtPlaces } from './places';
-import type { Button, LinkedText, PageReport } from './protocol';
 
-export interface Link {
+interface Link {
+  readonly label: string;
   readonly command: string;
   readonly argument: object;
 }
 
 export const messageLine = (message: Message): string => oneLine(editorText(message));
 
-/**
- * Converts a diagnosis report for the webview. The buttons' commands stay in the extension, so the page can't run other
- * commands.
- */
-export function toPageReport(
-  app: App,
-  report: Examination,
-  swarm: Observation,
-): { page: PageReport; links: ReadonlyMap<string, Link> } {
+/** Draws a diagnosis as HTML. The links' commands stay in the extension, so the page can't run other commands. */
+export function drawDiagnosis(app: App, examination: Examination, swarm: Observation) {
   const links = new Map<string, Link>();
-  const button = (label: string, link: Link): Button => {
+  const register = (link: Link) => {
     const id = `link-${links.size}`;
     links.set(id, link);
-    return { id, label };
+    return { id, label: link.label };
   };
-  const byName = new Map(swarm.services?.map((service) => [service.Spec.Name, service]));
-  const linked = (message: Message, problem?: SwarmProblem): LinkedText =>
-    splitAtPlaces(messageLine(message), byName, problem?.subject.name).map((part) => {
-      if (typeof part === 'string') return part;
 
-      const connection = { kind: 'upstream', host: '', ...part };
-      return button(placeText(part.declaredIn), { command: 'swarmscope.openPlace', argument: { connection } });
-    });
-  const linksOf = (problem: SwarmProblem): Button[] => {
-    const { subject, serviceIDs = [], question } = problem;
-    const affected = [...new Set(serviceIDs)]
-      .filter((id) => id !== subject.id)
-      .flatMap((id) => byID(swarm.services, id) ?? []);
-    const rows = [subject, ...affected.slice(0, 4).map(aboutService)].filter(({ kind }) => kind !== 'swarm');
-    const ask = question && { command: 'swarmscope.askDns', argument: { connection: question } };
-    return [
-      ...(ask ? [button(t('Ask DNS'), ask)] : []),
-      ...remedyButtons(app, problem, byID(swarm.services, subject.id)).map(({ label, argument }) =>
-        button(label, { command: remedyCommand, argument }),
-      ),
-      ...rows.map(({ kind, id, name }) =>
-        button(t('Show {0}', name), { command: 'swarmscope.revealRow', argument: { type: kind, id } }),
-      ),
-    ];
+  const toEntry = (finding: Judgement<SwarmProblem>): Entry => ({
+    ...entryOf(finding, messageLine),
+    service: finding.problem.subject.name,
+    command: editorCommand(finding.problem.command && oneLine(finding.problem.command)),
+    buttons: listButtons(app, finding.problem, swarm).map(register),
+    isFolded: finding.level === 'note',
+  });
+  const report = reportOfSwarm(judgeSwarm(examination), { words: messageLine, toEntry });
+
+  const byName = new Map(swarm.services?.map((service) => [service.Spec.Name, service]));
+  const drawPart = (part: string | MountedPlace) => {
+    if (typeof part === 'string') return htmlText(part);
+
+    const argument = { connection: { kind: 'upstream', host: '', ...part } };
+    const { id, label } = register({ label: placeText(part.declaredIn), command: 'swarmscope.openPlace', argument });
+    return `<a id="${id}" href="#">${htmlText(label)}</a>`;
   };
-  const judged = judgeSwarm(report);
-  const page: PageReport = {
-    headline: messageLine(headlineOf(judged)),
-    cards: judged.findings.map(({ problem, code, level, outcome }) => ({
-      severity: toSeverity({ level, outcome }),
-      badge: `${levelWord(level)}: ${code}`,
-      message: linked(problem.message, problem),
-      evidence: problem.evidence
-        .filter((line) => messageLine(line) !== messageLine(problem.message))
-        .map((line) => linked(line, problem)),
-      fix: linked(problem.fix, problem),
-      command: editorCommand(problem.command && oneLine(problem.command)),
-      links: linksOf(problem),
+  const text = (line: string, service: string) => splitAtPlaces(line, byName, service).map(drawPart).join('');
+
+  const parts = [`<h2>${htmlText(report.title)}</h2>`, ...reportParts(report, { links: { ...noLinks, text } })];
+  return { html: parts.join(''), links };
+}
+
+function listButtons(app: App, problem: SwarmProblem, { services }: Observation): Link[] {
+  const { subject, serviceIDs = [], question } = problem;
+  const affected = [...new Set(serviceIDs)].filter((id) => id !== subject.id).flatMap((id) => byID(services, id) ?? []);
+  const rows = [subject, ...affected.slice(0, 4).map(aboutService)].filter(({ kind }) => kind !== 'swarm');
+
+  return [
+    ...(question ? [{ label: t('Ask DNS'), command: 'swarmscope.askDns', argument: { connection: question } }] : []),
+    ...remedyButtons(app, problem, byID(services, subject.id)).map((button) => ({ ...button, command: remedyCommand })),
+    ...rows.map(({ kind, id, name }) => ({
+      label: t('Show {0}', name),
+      command: 'swarmscope.revealRow',
+      argument: { type: kind, id },
     })),
-    tables: tablesOf(judged).map(({ title, header, rows, legend }) => ({
-      title: messageLine(title),
-      header: header.map(messageLine),
-      rows: rows.map((row) =>
-        row.map(({ lines, isBad = false }) => ({ text: lines.map(messageLine).join('\n'), isBad })),
-      ),
-      legend: messageLine(legend),
-    })),
-    unchecked: { title: t('Not checked'), lines: judged.unchecked.map((line) => linked(line)) },
-  };
-  return { page, links };
+  ];
 }

@@ -19,12 +19,14 @@ import { askForJump } from '../cluster/node-engines';
 import { profileOf } from '../cluster/profile';
 import { timers } from '../cluster/simulation';
 import { remedyCommand } from '../commands/remedies';
+import { htmlText } from '../stacks/model/html';
+import { planStyle } from '../stacks/model/plan-style';
 import { trials } from '../thread/trials';
 import { confirm } from '../ui/buttons';
 import { showError } from '../ui/errors';
 import type { Tab } from '../ui/one-tab';
 import { showPage } from '../ui/webview-page';
-import { messageLine, toPageReport } from './page';
+import { drawDiagnosis, messageLine } from './page';
 import type { Page } from './protocol';
 import { ReportWatch } from './report-watch';
 import { silenceInWorkspace } from './silences';
@@ -44,15 +46,18 @@ const maxExactTasks = 500;
 const faultPath = /^\/lab\/(?:faults|nodes\/[^/]+\/power)/;
 
 const body =
-  '<main><h1 id="title"></h1><p id="time"></p><div id="buttons" class="buttons"></div><p id="status" role="status"></p><div id="report"></div></main>';
+  '<main><div id="heading"></div><div id="buttons" class="buttons"></div><p id="status" role="status"></p><div id="report"></div></main>';
+
+const toolButton = (id: string, label: string, isOff = false, hint = ''): string =>
+  `<button id="${id}" title="${htmlText(hint)}"${isOff ? ' disabled' : ''}>${htmlText(label)}</button>`;
 
 /** The tab with the current swarm's diagnosis. It runs one operation at a time. */
 export class DoctorTab implements Tab {
   onDispose = () => {};
   #results: Results | undefined;
-  #shown: ReturnType<typeof toPageReport> | undefined;
+  #shown: ReturnType<typeof drawDiagnosis> | undefined;
   #running: AbortController | undefined;
-  #status = { status: '', hasFailed: false };
+  #status = '';
   /** True if an outage has been detected since the report was made. */
   #hasSeenOutage = false;
   #hasAskedForJump = false;
@@ -89,7 +94,7 @@ export class DoctorTab implements Tab {
     });
     panel.webview.onDidReceiveMessage((id: unknown) => this.#press(id).catch((error) => showError(app.log, error)));
     void showPage(panel.webview, app.context.extensionUri, 'doctor', (options) =>
-      pageHtml(t('Diagnosis'), body, options),
+      pageHtml(t('Diagnosis'), body, { ...options, style: options.style + planStyle }),
     );
   }
 
@@ -265,46 +270,43 @@ export class DoctorTab implements Tab {
 
   #setResults(results: Results | undefined): void {
     this.#results = results;
-    this.#shown = results && toPageReport(this.app, this.#report!, results.swarm);
+    this.#shown = results && drawDiagnosis(this.app, this.#report!, results.swarm);
   }
 
   readonly #progress = (step: Message): void => this.#setStatus(`${messageLine(step)}…`);
 
   #setStatus(status: string, hasFailed = false): void {
-    this.#status = { status, hasFailed };
+    this.#status = hasFailed ? `<span class="bad">${htmlText(status)}</span>` : htmlText(status);
     this.#draw();
   }
 
   #draw(): void {
     if (this.#isClosed) return;
     const { real } = this.app;
-    const isOff = this.#running !== undefined || !this.#results;
     const outdated = this.#outdated;
     const time = this.#results?.time.toLocaleString(vscode.env.language, { dateStyle: 'medium', timeStyle: 'medium' });
     this.#drawnCondition = this.#condition;
     this.panel.title = outdated ? t('Diagnosis (outdated)') : t('Diagnosis');
 
-    const page: Page = {
-      title: real === undefined ? t('Diagnosis of the simulated swarm') : t('Diagnosis of {0}', real),
-      time: time ? t('Diagnosed at {0}', time) : '',
-      buttons: [
-        { id: 'again', label: t('Diagnose Again'), isOff: this.#running !== undefined },
-        { id: 'what-if', label: t('What If a Node Fails?'), isOff },
-        {
-          id: 'probe',
-          label: t('Probe the Network…'),
-          isOff: isOff || !this.#mayProbe,
-          hint: this.#mayProbe
-            ? ''
-            : t('The network probe needs to create a service, but the connection to this swarm is read-only.'),
-        },
-        { id: 'copy', label: t('Copy as Markdown'), isOff },
-        ...(this.#running ? [{ id: 'cancel', label: t('Cancel') }] : []),
-      ],
-      ...this.#status,
-      outdated,
-      report: this.#shown?.page,
-    };
-    void this.panel.webview.postMessage(page);
+    const title = real === undefined ? t('Diagnosis of the simulated swarm') : t('Diagnosis of {0}', real);
+    const heading = `<h1>${htmlText(title)}</h1><p class="quiet">${time ? htmlText(t('Diagnosed at {0}', time)) : ''}</p>`;
+    const parts = { heading, buttons: this.#drawButtons(), status: this.#status, report: this.#shown?.html ?? '' };
+    void this.panel.webview.postMessage({ parts, outdated } satisfies Page);
+  }
+
+  #drawButtons(): string {
+    const isRunning = this.#running !== undefined;
+    const isOff = isRunning || !this.#results;
+    const readOnlyHint = t(
+      'The network probe needs to create a service, but the connection to this swarm is read-only.',
+    );
+
+    return [
+      toolButton('again', t('Diagnose Again'), isRunning),
+      toolButton('what-if', t('What If a Node Fails?'), isOff),
+      toolButton('probe', t('Probe the Network…'), isOff || !this.#mayProbe, this.#mayProbe ? '' : readOnlyHint),
+      toolButton('copy', t('Copy as Markdown'), isOff),
+      isRunning ? toolButton('cancel', t('Cancel')) : '',
+    ].join('');
   }
 }

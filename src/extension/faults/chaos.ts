@@ -1,17 +1,23 @@
 import * as vscode from 'vscode';
 import type { Service } from '../../api';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { judgeChaos, reportOfChaos } from '../../trials/exercises/chaos/report';
 import type { ChaosResult } from '../../trials/exercises/chaos/stack-chaos';
+import { editorText } from '../../views/model/editor-text';
 import { t } from '../../views/model/l10n';
 import { joinDescription } from '../../views/model/rows/rows';
 import { serviceProblemText, sickFirst } from '../../views/model/rows/service-rows';
 import type { App } from '../app';
 import { profileOf } from '../cluster/profile';
+import { openPlanPanel } from '../commands/change-page';
 import type { Command } from '../commands/command';
-import { MarkdownPages } from '../documents/pages';
+import { htmlText } from '../stacks/model/html';
+import { reportParts } from '../stacks/model/plan-entries';
+import { noLinks } from '../stacks/model/plan-links';
+import { htmlPage } from '../stacks/model/plan-page';
 import { trials } from '../thread/trials';
+import { columnBesidePage } from '../ui/columns';
 import { notifyProgress } from '../ui/notify';
-import { chaosPage } from './model/chaos-page';
 
 const minute = 60_000;
 
@@ -20,11 +26,6 @@ const minute = 60_000;
  * seed, or takes `{ seed, minutes }`.
  */
 export function chaosCommand(app: App): Command {
-  const reports = new Map<string, ChaosResult>();
-  const pages = new MarkdownPages(app, 'swarmscope-chaos', async (key) => {
-    const report = reports.get(key);
-    return report ? chaosPage(report) : t('This report no longer exists. Run the chaos test again with the same seed.');
-  });
   return {
     id: 'runChaos',
     async run(_app, input) {
@@ -38,13 +39,21 @@ export function chaosCommand(app: App): Command {
       const services = input.form ? app.model.objects.services.values() : await askServices(app);
       if (!services) return undefined;
       const report = await run(app, services, Number(seed), asked.minutes * minute);
-      if (!report || input.form) return report;
-      const key = `${seed}-${asked.minutes}-${reports.size}`;
-      reports.set(key, report);
-      await pages.show(t('Chaos {0}', seed), key);
+      if (report && !input.form) showReport(report);
       return report;
     },
   };
+}
+
+function showReport(result: ChaosResult): void {
+  const report = reportOfChaos(result, judgeChaos(result), editorText);
+  const verdict = report.verdict?.isClear
+    ? `<p class="verdict good">${htmlText(t('The swarm passed the chaos test'))}</p>`
+    : `<p class="verdict bad">${htmlText(t('The swarm failed the chaos test'))}</p>`;
+
+  const panel = openPlanPanel(t('Chaos {0}', result.seed), { viewColumn: columnBesidePage() });
+  const parts = [verdict, ...reportParts(report, { links: noLinks })];
+  panel.webview.html = htmlPage(report.title, parts, crypto.randomUUID());
 }
 
 async function askMinutes(): Promise<{ readonly minutes: number } | undefined> {

@@ -1,8 +1,10 @@
 import { isEqual } from 'es-toolkit/predicate';
 import * as vscode from 'vscode';
 import type { LabFault } from '../../api';
+import { describeFault } from '../../trials/exercises/chaos/fault-words';
+import { editorText } from '../../views/model/editor-text';
 import type { App } from '../app';
-import { faultIcon, faultSince, faultText } from './model/fault-text';
+import { faultIcon, faultSince } from './model/fault-text';
 
 /** The time within which changes are batched into one read of the fault list, in milliseconds. */
 const READ_DELAY = 60;
@@ -50,8 +52,11 @@ export class FaultList implements vscode.TreeDataProvider<LabFault>, vscode.Disp
   }
 
   text(fault: LabFault) {
+    const id = 'container' in fault ? fault.container : '';
     // Strip the task's ID from the container's name, as it means nothing to the user.
-    return faultText(fault, (id) => (this.#names.get(id) ?? id.slice(0, 12)).replace(/(\.[0-9a-z]{25})+$/, ''));
+    const container = (this.#names.get(id) ?? id.slice(0, 12)).replace(/(\.[0-9a-z]{25})+$/, '');
+    const [label, ...details] = describeFault(fault, container);
+    return { label: editorText(label), detail: details.map(editorText).join(' · ') };
   }
 
   /** Returns true if the fault affects a task's container, which the swarm manages. Also loads the container's name. */

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import type { LabFault, LabFaultRequest } from '../../api';
+import type { LabFault, LabFaultRequest, LabPlane } from '../../api';
 import { t } from '../../views/model/l10n';
 import { findMachine, listCutsOf } from '../../views/model/node-faults';
 import { hostname } from '../../views/model/rows/node-rows';
@@ -17,18 +17,13 @@ type FaultPrompt = (app: App, input: CommandInput) => Promise<LabFaultRequest | 
 
 const times = (factor: number): string => t('{0} times slower than normal', factor);
 
-const cut: FaultPrompt = async (app, input) => {
-  const node = await commandTarget(app, 'node', input);
-  const plane = node && (await askPlane(t('Choose the traffic to block on {0}', node.name)));
-  return node && plane && { kind: 'cut', node: node.name, ...(plane.plane && { plane: plane.plane }) };
-};
-
-const closePort: FaultPrompt = async (app, input) => {
-  const node = await commandTarget(app, 'node', input);
-  const { plane } =
-    (node && (await askPlane(t('Choose the traffic to block on {0}', node.name), ['data', 'gossip', 'esp']))) || {};
-  return node && plane && { kind: 'cut', node: node.name, plane };
-};
+const cut =
+  (planes?: readonly LabPlane[]): FaultPrompt =>
+  async (app, input) => {
+    const node = await commandTarget(app, 'node', input);
+    const plane = node && (await askPlane(t('Choose the traffic to block on {0}', node.name), planes));
+    return node && plane && { kind: 'cut', node: node.name, ...(plane.plane && { plane: plane.plane }) };
+  };
 
 const dropLargePackets: FaultPrompt = async (app, input) => {
   const node = await commandTarget(app, 'node', input);
@@ -91,24 +86,32 @@ const ofContainer =
     return container === undefined ? undefined : { kind, container };
   };
 
-const prompts: Readonly<Record<string, { readonly kind: LabFault['kind']; readonly ask: FaultPrompt }>> = {
-  cutNode: { kind: 'cut', ask: cut },
-  closePort: { kind: 'cut', ask: closePort },
-  dropLargePackets: { kind: 'large packets', ask: dropLargePackets },
-  breakChecksums: { kind: 'checksum offload', ask: ofNode('checksum offload') },
-  removeIpvs: { kind: 'no ipvs', ask: ofNode('no ipvs') },
-  leaveStaleRecord: { kind: 'stale record', ask: ofContainer('stale record') },
-  slowNode: { kind: 'slow node', ask: slowNode },
-  losePackets: { kind: 'packet loss', ask: losePackets },
-  splitCluster: { kind: 'partition', ask: split },
-  slowPulls: { kind: 'slow pulls', ask: slowPulls },
-  failPull: { kind: 'failing pull', ask: failPull },
-  registryDown: { kind: 'registry down', ask: async () => ({ kind: 'registry down' }) },
-  storeDown: { kind: 'key-value store down', ask: async () => ({ kind: 'key-value store down' }) },
-  upstreamDown: { kind: 'upstream dns down', ask: async () => ({ kind: 'upstream dns down' }) },
-  crashContainer: { kind: 'crash', ask: ofContainer('crash') },
-  makeUnhealthy: { kind: 'unhealthy', ask: ofContainer('unhealthy') },
-};
+/** A command's ID and title, its kind of fault, and its questions if it has any. */
+type FaultCommand = readonly [id: string, title: string, kind: LabFault['kind'], ask?: FaultPrompt];
+
+const listFaultCommands = (): FaultCommand[] => [
+  ['cutNode', t('Cut a node off from the network…'), 'cut', cut()],
+  ['closePort', t('Close a port in a node’s firewall…'), 'cut', cut(['data', 'gossip', 'esp'])],
+  ['dropLargePackets', t('Drop large packets (MTU)…'), 'large packets', dropLargePackets],
+  [
+    'breakChecksums',
+    t('Break checksum offloading on a node’s network card…'),
+    'checksum offload',
+    ofNode('checksum offload'),
+  ],
+  ['removeIpvs', t('Disable IPVS on a node…'), 'no ipvs', ofNode('no ipvs')],
+  ['leaveStaleRecord', t('Stop a task and leave a stale DNS record…'), 'stale record', ofContainer('stale record')],
+  ['slowNode', t('Slow a node down…'), 'slow node', slowNode],
+  ['losePackets', t('Drop a node’s packets…'), 'packet loss', losePackets],
+  ['splitCluster', t('Split the swarm (partition)…'), 'partition', split],
+  ['slowPulls', t('Slow down image pulls…'), 'slow pulls', slowPulls],
+  ['failPull', t('Make pulls of an image fail…'), 'failing pull', failPull],
+  ['registryDown', t('Turn off the registry'), 'registry down'],
+  ['storeDown', t('Turn off the key-value store'), 'key-value store down'],
+  ['upstreamDown', t('Turn off the upstream DNS'), 'upstream dns down'],
+  ['crashContainer', t('Crash a container…'), 'crash', ofContainer('crash')],
+  ['makeUnhealthy', t('Make a container unhealthy…'), 'unhealthy', ofContainer('unhealthy')],
+];
 
 /** Registers the Faults view and the commands that inject and heal faults. A program passes a fault's request body. */
 export function registerFaults(app: App): { readonly faults: readonly LabFault[] } {
@@ -131,11 +134,11 @@ export function registerFaults(app: App): { readonly faults: readonly LabFault[]
     });
     return fault;
   };
-  const commands: Command[] = Object.entries(prompts).map(([id, { kind, ask }]) => ({
+  const commands: Command[] = listFaultCommands().map(([id, , kind, ask]) => ({
     id,
     async run(_app, input) {
       if (input.form) return add({ ...input.form, kind } as LabFaultRequest, false);
-      const request = await ask(app, input);
+      const request = ask ? await ask(app, input) : ({ kind } as LabFaultRequest);
       return request && add(request, true);
     },
   }));
@@ -144,9 +147,9 @@ export function registerFaults(app: App): { readonly faults: readonly LabFault[]
     async run(_app, input) {
       if (input.form) return add(input.form as unknown as LabFaultRequest, false);
       const store = app.model.era !== '1.12';
-      const items = Object.keys(prompts)
-        .filter((id) => id !== 'storeDown' || store)
-        .map((id) => ({ label: promptTitle(id), id }));
+      const items = listFaultCommands()
+        .filter(([id]) => id !== 'storeDown' || store)
+        .map(([id, label]) => ({ label, id }));
       if (list.faults.length > 0) items.push({ label: t('Heal a simulated fault…'), id: 'healFault' });
       const picked = await vscode.window.showQuickPick(items, { placeHolder: t('Choose a fault') });
       return picked && vscode.commands.executeCommand(`swarmscope.${picked.id}`);
@@ -190,41 +193,4 @@ export function registerFaults(app: App): { readonly faults: readonly LabFault[]
 
 function pickOf({ label, detail }: { readonly label: string; readonly detail: string }) {
   return { label, description: detail };
-}
-
-function promptTitle(id: string): string {
-  switch (id) {
-    case 'cutNode':
-      return t('Cut a node off from the network…');
-    case 'closePort':
-      return t('Close a port in a node’s firewall…');
-    case 'dropLargePackets':
-      return t('Drop large packets (MTU)…');
-    case 'breakChecksums':
-      return t('Break checksum offloading on a node’s network card…');
-    case 'removeIpvs':
-      return t('Disable IPVS on a node…');
-    case 'leaveStaleRecord':
-      return t('Stop a task and leave a stale DNS record…');
-    case 'slowNode':
-      return t('Slow a node down…');
-    case 'losePackets':
-      return t('Drop a node’s packets…');
-    case 'splitCluster':
-      return t('Split the swarm (partition)…');
-    case 'slowPulls':
-      return t('Slow down image pulls…');
-    case 'failPull':
-      return t('Make pulls of an image fail…');
-    case 'registryDown':
-      return t('Turn off the registry');
-    case 'storeDown':
-      return t('Turn off the key-value store');
-    case 'upstreamDown':
-      return t('Turn off the upstream DNS');
-    case 'crashContainer':
-      return t('Crash a container…');
-    default:
-      return t('Make a container unhealthy…');
-  }
 }

@@ -1,11 +1,13 @@
 import * as vscode from 'vscode';
 import type { LabPlane } from '../../api';
+import { planeLabel } from '../../trials/exercises/chaos/fault-words';
+import { editorText } from '../../views/model/editor-text';
 import { t } from '../../views/model/l10n';
 import { hostname } from '../../views/model/rows/node-rows';
 import { byName } from '../../views/model/rows/rows';
 import type { App } from '../app';
 import { notify } from '../ui/notify';
-import { planeDetail, planeLabel } from './model/fault-text';
+import { planeDetail } from './model/fault-text';
 
 const allPlanes = [undefined, 'control', 'gossip', 'data', 'esp'] as const;
 
@@ -14,7 +16,7 @@ export async function askPlane(
   prompt: string,
   planes: readonly (LabPlane | undefined)[] = allPlanes,
 ): Promise<{ readonly plane: LabPlane | undefined } | undefined> {
-  const items = planes.map((plane) => ({ label: planeLabel(plane), detail: planeDetail(plane), plane }));
+  const items = planes.map((plane) => ({ label: editorText(planeLabel(plane)), detail: planeDetail(plane), plane }));
   return vscode.window.showQuickPick(items, { placeHolder: prompt, matchOnDetail: true });
 }
 

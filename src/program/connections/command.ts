@@ -1,5 +1,8 @@
 import { existsSync } from 'node:fs';
+import { stops } from '../../problems/judgement';
 import { mermaidChart } from '../../trials/connections/map/mermaid';
+import { judge } from '../../trials/judge/judge';
+import { brokenProblem } from '../../trials/plan/connection-problem';
 import { refusalText } from '../../trials/report/of-connections';
 import { stackName } from '../arguments';
 import { printHelp } from '../options/help';
@@ -50,8 +53,10 @@ async function ofRunningServices(values: Values, [word, ...more]: readonly strin
   return connectionsOfSwarm(swarm, word ?? values.stack, values);
 }
 
-function exitStatus(found: FoundConnections): number {
-  if (found.refused.length > 0) return 2;
+/** The connections of a refused stack are unknown. */
+function exitStatus({ refused, connections }: FoundConnections): number {
+  if (refused.length > 0) return 2;
 
-  return Number(found.connections.some(({ result }) => result === 'fails'));
+  const problems = connections.filter(({ result }) => result === 'fails').map((one) => brokenProblem(one));
+  return Number(judge(problems).some(stops));
 }

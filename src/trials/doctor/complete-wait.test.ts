@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { english } from '../../formats/message';
 import { verbatim } from '../../observation/swarm-problem';
+import { headlineOf } from '../report/swarm-sections';
 import type { Look } from './after-wait';
 import { completeWait } from './after-wait';
 import { judgeSwarm } from './judged';
 import type { ExaminedProblem, WaitEnd } from './report';
-import { headlineOf } from './sections';
 import { asJudged, examination, problemAbout, repeat, siteWith, waitFor } from './testing/problems';
 
 const complete = (outcome: WaitEnd['outcome'], look: Partial<Look>, own: ExaminedProblem[] = []) =>

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { english } from '../../formats/message';
+import { headlineOf } from '../report/swarm-sections';
 import { judgeSwarm } from './judged';
 import type { Examination } from './report';
-import { headlineOf } from './sections';
 import { examination, problemAbout, waitFor } from './testing/problems';
 
 const writeHeadline = (facts: Partial<Examination>) => english(headlineOf(judgeSwarm(examination(facts))));

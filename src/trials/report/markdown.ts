@@ -90,7 +90,7 @@ const tableRow = (...cells: string[]): string[] => [
 ];
 
 function table({ title, header, rows, legend }: ReportTable): string[] {
-  const body = rows.flatMap((cells) => tableRow(...cells.map((lines) => lines.map(prose).join('<br>'))));
+  const body = rows.flatMap((cells) => tableRow(...cells.map(({ lines }) => lines.map(prose).join('<br>'))));
   const head = [...tableRow(...header.map(prose)), ...tableRow(...header.map(() => '---'))];
   return [`**${prose(title)}**`, '', ...head, ...body, '', prose(legend)];
 }

@@ -1,7 +1,7 @@
 // Builds the report of a running swarm.
 
 import type { Message } from '../../formats/message';
-import { english } from '../../formats/message';
+import { english, say } from '../../formats/message';
 import { oneLine } from '../../formats/one-line';
 import type { SwarmProblem } from '../../observation/swarm-problem';
 import { shortList } from '../../observation/swarm-problem';
@@ -9,33 +9,41 @@ import type { Judgement } from '../../problems/judgement';
 import { rolledBack } from '../../rules/updates/rolled-back';
 import { updatePaused } from '../../rules/updates/update-paused';
 import type { JudgedSwarm } from '../doctor/judged';
-import type { Table } from '../doctor/sections';
-import { headlineOf, tablesOf } from '../doctor/sections';
-import type { Entry, Report, ReportTable } from './report';
-import { entriesOf, entryOf, withEntries } from './report';
+import type { Entry, Report, Words } from './report';
+import { entriesOf, entryOf, withEntries, wordTable } from './report';
+import { headlineOf, tablesOf } from './swarm-sections';
 
 const line = (message: Message): string => oneLine(english(message)).replaceAll('\t', ' ');
 
-export function reportOfSwarm(judged: JudgedSwarm): Report {
+/** A page has room for each note and each limit, which a text joins. */
+interface SwarmPage {
+  readonly words: Words;
+  readonly toEntry: (finding: Judgement<SwarmProblem>) => Entry;
+}
+
+export function reportOfSwarm(judged: JudgedSwarm, page?: SwarmPage): Report {
   const { findings, requests = [], unchecked } = judged;
+  const { words, toEntry } = page ?? { words: line, toEntry: toTextEntry };
+
+  const notes = findings.filter(({ level }) => level === 'note');
   const sections = [
-    { title: 'Notes', entries: noteEntries(findings.filter(({ level }) => level === 'note')) },
-    { title: 'Not checked', entries: entriesOf(foldLimits(unchecked)) },
+    { title: words(say('Notes')), entries: page ? notes.map(toEntry) : noteEntries(notes) },
+    { title: words(say('Not checked')), entries: entriesOf(page ? unchecked.map(words) : foldLimits(unchecked)) },
   ];
 
   return {
-    title: line(headlineOf(judged)),
+    title: words(headlineOf(judged)),
     usesWords: true,
-    basis: { swarm: requests.map(line), stacks: [] },
-    problems: findings.flatMap((one) =>
-      one.level === 'note' ? [] : { ...entryOf(one, line), command: one.problem.command },
-    ),
+    basis: { swarm: requests.map(words), stacks: [] },
+    problems: findings.filter(({ level }) => level !== 'note').map(toEntry),
     counts: [],
-    tables: tablesOf(judged).map(wordTable),
+    tables: tablesOf(judged).map((table) => wordTable(table, words)),
     sections: withEntries(sections),
     advice: [],
   };
 }
+
+const toTextEntry = (one: Judgement<SwarmProblem>): Entry => ({ ...entryOf(one, line), command: one.problem.command });
 
 /** Leaves out the notes, and the caveats that were as true before the release. */
 function shortReportOf(judged: JudgedSwarm): Report {
@@ -89,10 +97,3 @@ function foldLimits(unchecked: JudgedSwarm['unchecked']): string[] {
   const topics = unchecked.flatMap(({ topic }) => (topic ? line(topic) : [])).join('; ');
   return topics ? [...questions, `${topics.charAt(0).toUpperCase()}${topics.slice(1)}.`] : questions;
 }
-
-const wordTable = ({ title, header, rows, legend }: Table): ReportTable => ({
-  title: line(title),
-  header: header.map(line),
-  rows: rows.map((cells) => cells.map(({ lines }) => lines.map(line))),
-  legend: line(legend),
-});

@@ -32,6 +32,10 @@ export interface Entry extends Partial<Decision> {
   /** The service in whose containers the paths in the texts are. */
   readonly service?: string | undefined;
   readonly question?: ConnectionQuestion | undefined;
+  /** The buttons that a page with a script shows below it. */
+  readonly buttons?: readonly { readonly id: string; readonly label: string }[];
+  /** If true, a page shows only its message until the user opens it. */
+  readonly isFolded?: boolean;
 }
 
 /** The entry for all problems with one cause. */
@@ -93,13 +97,24 @@ export interface Section {
   readonly entries: readonly Entry[];
 }
 
-export interface ReportTable {
-  readonly title: string;
-  readonly header: readonly string[];
-  /** Each cell has its lines. */
-  readonly rows: readonly (readonly (readonly string[])[])[];
-  readonly legend: string;
+export interface ReportCell<Text = string> {
+  readonly lines: readonly Text[];
+  readonly isBad?: boolean;
 }
+
+export interface ReportTable<Text = string> {
+  readonly title: Text;
+  readonly header: readonly Text[];
+  readonly rows: readonly (readonly ReportCell<Text>[])[];
+  readonly legend: Text;
+}
+
+export const wordTable = ({ title, header, rows, legend }: ReportTable<Message>, words: Words): ReportTable => ({
+  title: words(title),
+  header: header.map(words),
+  rows: rows.map((cells) => cells.map((cell) => ({ ...cell, lines: cell.lines.map(words) }))),
+  legend: words(legend),
+});
 
 export interface ChangeRow {
   readonly change: 'create' | 'update' | 'remove' | 'none';

@@ -74,8 +74,8 @@ function basisLines({ swarm, stacks, moreStacks }: Basis, palette: Palette): str
 
 function tableLines({ header, rows, legend }: ReportTable): string[] {
   const body = rows.flatMap((row) =>
-    Array.from({ length: Math.max(...row.map(({ length }) => length)) }, (_, at) =>
-      row.map((lines) => lines[at] ?? ''),
+    Array.from({ length: Math.max(...row.map(({ lines }) => lines.length)) }, (_, at) =>
+      row.map(({ lines }) => lines[at] ?? ''),
     ),
   );
   const text = [header, ...body].map((cells) => `${cells.join('\t')}\n`).join('');

@@ -16,7 +16,7 @@ function messages(): Set<string> {
     ...literals('src/site', 't'),
     ...literals('src/extension', 't'),
     ...['checks', 'language', 'proxies'].flatMap((folder) => literals(`src/stack/${folder}`, 'say')),
-    ...['plan', 'doctor', 'connections', 'run', 'analysis', 'compare', 'report'].flatMap((folder) =>
+    ...['plan', 'doctor', 'connections', 'run', 'analysis', 'compare', 'report', 'exercises/chaos'].flatMap((folder) =>
       literals(`src/trials/${folder}`, 'say'),
     ),
     ...['client/engines', 'problems', 'observation', 'rules', 'diagnosis'].flatMap((folder) =>

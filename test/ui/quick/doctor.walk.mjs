@@ -71,7 +71,7 @@ export default async function walk(workbench, step) {
         assert.ok(await page.getByRole('button', { name: 'Probe the Network' }).isDisabled());
         await press('What If');
         await shows('db: waits for swarm-2');
-        await press('Show search');
+        await page.getByRole('button', { name: 'Show search' }).first().press('Space');
         await workbench.until(
           async () => (await (await workbench.row('Services', 'search')).getAttribute('aria-selected')) === 'true',
           'the selected row',

@@ -1,7 +1,7 @@
-// Draws the problems and the sections of a report as HTML.
+// Draws the problems, tables and sections of a report as HTML.
 
 import { stops } from '../../../problems/judgement';
-import type { Entry, ReportedProblem, Section } from '../../../trials/report/report';
+import type { Entry, Report, ReportCell, ReportedProblem, ReportTable, Section } from '../../../trials/report/report';
 import { t } from '../../../views/model/l10n';
 import { levelWord } from '../../../views/model/level-word';
 import { htmlList, htmlText, section } from './html';
@@ -10,7 +10,30 @@ import type { PlaceLinks } from './plan-links';
 
 export interface EntryLinks {
   readonly links: PlaceLinks;
-  readonly askDns: AskDns;
+  readonly askDns?: AskDns;
+}
+
+/** Draws everything below a report's headline. */
+export function reportParts({ basis, problems, counts, tables = [], sections }: Report, links: EntryLinks): string[] {
+  return [
+    ...basis.swarm.map((line) => `<p class="quiet">${htmlText(line)}</p>`),
+    ...problems.map((problem) => problemPart(problem, links)),
+    ...counts.map((line) => `<p>${htmlText(line)}</p>`),
+    ...tables.map(tablePart),
+    ...sections.map((part) => sectionPart(part, links)),
+  ];
+}
+
+function tablePart({ title, header, rows, legend }: ReportTable): string {
+  const head = header.map((text) => `<th>${htmlText(text)}</th>`).join('');
+  const body = rows.map((cells) => `<tr>${cells.map(cellPart).join('')}</tr>`).join('');
+  const table = `<table class="grid"><tr>${head}</tr>${body}</table>`;
+  return section(title, rows.length, `${table}<p class="quiet">${htmlText(legend)}</p>`);
+}
+
+function cellPart({ lines, isBad }: ReportCell, column: number): string {
+  const text = lines.map(htmlText).join('<br>');
+  return column === 0 ? `<th>${text}</th>` : `<td${isBad ? ' class="bad"' : ''}>${text}</td>`;
 }
 
 function edgeOf(problem: ReportedProblem): string {
@@ -25,18 +48,22 @@ export const sectionPart = ({ title, entries }: Section, links: EntryLinks): str
   section(title, entries.length, htmlList(entries.map((entry) => entryPart(entry, links, false))));
 
 function entryPart(entry: Entry, entryLinks: EntryLinks, isProblem: boolean): string {
-  const { message, service = '', places = [], evidence = [], affects = [], fix, question } = entry;
+  const { message, service = '', places = [], evidence = [], affects = [], fix, command, buttons = [] } = entry;
   const { links, askDns } = entryLinks;
+  const linked = (text: string) => links.text(text, service);
 
-  return [
-    ...places.map((place) => `${links.place(place)} `),
-    links.text(message, service),
-    markPart(entry),
-    evidence.length > 0 ? `<pre>${links.text(evidence.join('\n'), service)}</pre>` : '',
+  const head = [...places.map((place) => `${links.place(place)} `), linked(message), markPart(entry)].join('');
+  const details = [
+    evidence.length > 0 ? `<pre>${evidence.map(linked).join('\n')}</pre>` : '',
     affects.length > 0 ? htmlList(affects.map((affected) => entryPart(affected, entryLinks, isProblem))) : '',
-    fix && entry.outcome !== 'accepted' ? `<p>${htmlText(t('Fix: {0}', fix))}</p>` : '',
-    askDns(question, isProblem),
+    fix && entry.outcome !== 'accepted' ? `<p>${linked(t('Fix: {0}', fix))}</p>` : '',
+    command ? `<pre class="command">${htmlText(command)}</pre>` : '',
+    ...buttons.map(({ id, label }) => `<button id="${id}" class="link">${htmlText(label)}</button>`),
+    askDns?.(entry.question, isProblem),
   ].join('');
+
+  const summary = `<summary>${htmlText(t('Details'))}</summary>`;
+  return head + (entry.isFolded ? `<details class="lookup">${summary}${details}</details>` : details);
 }
 
 function markPart({ level, code, outcome }: Entry): string {

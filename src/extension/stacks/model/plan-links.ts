@@ -14,6 +14,9 @@ export interface PlaceLinks {
   text(text: string, service: string): string;
 }
 
+/** For a report that names no file. */
+export const noLinks: PlaceLinks = { place: (place) => htmlText(fileLineText(place)), text: htmlText };
+
 export function placeLinks({ judgements, places }: JudgedPlan, urlOf: LineUrl | undefined): PlaceLinks {
   const link = (place: FileLine, label = baseName(fileLineText(place))) => {
     const url = urlOf?.(place.file, place.line);

@@ -40,7 +40,12 @@ nav { display: flex; flex-wrap: wrap; gap: 8px; margin: 14px 0; }
 .button.primary { color: var(--vscode-button-foreground); background: var(--vscode-button-background); }
 .button.primary:hover { background: var(--vscode-button-hoverBackground); }
 .button:focus-visible, summary:focus-visible { outline: 1px solid var(--vscode-focusBorder); outline-offset: 2px; }
-.changes { border-collapse: collapse; }
+.link { margin-right: 16px; padding: 0; border: 0; color: var(--vscode-textLink-foreground); background: none; }
+.link:hover { text-decoration: underline; }
+.command { padding: 4px 8px; background: var(--vscode-textCodeBlock-background); }
+.grid th, .grid td { padding: 4px 12px; text-align: left; vertical-align: top; border: 1px solid var(--vscode-panel-border); }
+.grid .bad { color: var(--bad, var(--vscode-errorForeground)); }
+.changes, .grid { border-collapse: collapse; }
 .changes td { padding: 2px 14px 2px 0; vertical-align: top; }
 .changes td:last-child { overflow-wrap: anywhere; }
 @media (max-width: 600px) {

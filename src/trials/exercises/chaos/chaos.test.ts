@@ -3,7 +3,6 @@ import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { loadStack } from '../../../stack/compose/load';
 import type { ChaosOptions } from './chaos';
 import { tryChaos } from './stack-chaos';
-import { chaosText } from './text';
 
 const text = (replicas: number) => `
 services:
@@ -23,7 +22,7 @@ const run = (options: Partial<ChaosOptions> = {}, replicas = 3) => {
 describe('chaos runs, which inject random faults', () => {
   it('a chaos run reports the same for the same seed, and injects other faults for another seed', async () => {
     const [one, again, other] = [await run(), await run(), await run({ seed: 2 })];
-    expect(chaosText(again)).toBe(chaosText(one));
+    expect(again).toEqual(one);
     expect(other.faults).not.toEqual(one.faults);
     expect(one.faults.length).toBeGreaterThan(3);
     expect(one.services.map(({ service }) => service)).toEqual(['shop_api', 'shop_web']);

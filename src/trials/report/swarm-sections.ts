@@ -1,4 +1,4 @@
-// The parts of a report that the terminal, Markdown and the editor show alike.
+// Words the headline and the tables of a running swarm's report.
 
 import type { Matrix } from '../../diagnosis/probe/probe';
 import type { Cell } from '../../diagnosis/probe/problems';
@@ -11,22 +11,14 @@ import { shortList, verbatim } from '../../observation/swarm-problem';
 import { stops, toSeverity } from '../../problems/judgement';
 import { unlessShared } from '../../rules/data/separation';
 import { siteFailed } from '../../rules/routes/site-failed';
-import type { JudgedSwarm } from './judged';
-import type { WaitEnd } from './report';
-import type { PowerLoss } from './what-if';
-import type { Downtime } from './what-if-clients';
+import type { JudgedSwarm } from '../doctor/judged';
+import type { WaitEnd } from '../doctor/report';
+import type { PowerLoss } from '../doctor/what-if';
+import type { Downtime } from '../doctor/what-if-clients';
+import type { ReportCell, ReportTable } from './report';
 
-export interface TableCell {
-  readonly lines: readonly Message[];
-  readonly isBad?: boolean;
-}
-
-export interface Table {
-  readonly title: Message;
-  readonly header: readonly Message[];
-  readonly rows: readonly (readonly TableCell[])[];
-  readonly legend: Message;
-}
+type Table = ReportTable<Message>;
+type TableCell = ReportCell<Message>;
 
 /** Names the sites that fail, and then sums up the rest. */
 export function headlineOf(judged: JudgedSwarm): Message {
