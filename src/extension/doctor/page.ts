@@ -40,6 +40,7 @@ export function drawDiagnosis(app: App, examination: Examination, swarm: Observa
 
   const toEntry = (finding: Judgement<SwarmProblem>): Entry => ({
     ...entryOf(finding, messageLine),
+    evidence: finding.evidence?.map(messageLine).filter((line) => line !== messageLine(finding.message)),
     service: finding.problem.subject.name,
     command: editorCommand(finding.problem.command && oneLine(finding.problem.command)),
     buttons: listButtons(app, finding.problem, swarm).map(register),

@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { EngineClient } from '../../client/engine-client';
+import { EngineApiError } from '../../client/transport';
 import type { ServiceOptions, TestSwarm } from '../../diagnosis/testing/swarm';
 import { intercepted, testSwarm } from '../../diagnosis/testing/swarm';
 import type { Message } from '../../formats/message';
 import { english } from '../../formats/message';
+import { NoAnswer } from '../../observation/requests';
 import { doctorText } from '../report/testing/drawn';
 import { waitForStack } from './wait';
 
@@ -174,6 +176,23 @@ describe("waiting for a stack's deployment", () => {
     });
     expect([fails, seconds]).toEqual([false, 41]);
     expect(requests).toBeLessThanOrEqual(4 * 42);
+  });
+
+  it.each([
+    [new NoAnswer(5), true],
+    [new EngineApiError(500, 'rpc error: code = Unknown desc = The swarm does not have a leader.'), true],
+    [new EngineApiError(503, 'This node is not a swarm manager.'), false],
+    [new Error('connect ENOENT /run/leader.sock'), false],
+  ])('waitForStack outlasts 10 s of "%s" before its first contact: %s', async (error, outlasts) => {
+    const swarm = await testSwarm();
+    await swarm.create('app', { Labels });
+    let isLost = true;
+    const client = intercepted(swarm.client, () => isLost && Promise.reject(error));
+
+    const end = await wait(swarm, client, (second) => {
+      isLost = second < 10;
+    }).catch((thrown: unknown) => thrown);
+    expect(end).toMatchObject(outlasts ? { fails: false } : { message: error.message });
   });
 
   it("waitForStack doesn't mistake a slow image pull for a periodic task's work", async () => {

@@ -37,6 +37,10 @@ it.each<[string, Sketch]>([
   ['the deployment would change nothing', { services: [] }],
   [`${starts} a connection would fail`, withConnections(broken('web', 'db'))],
   [`${starts} 2 connections would fail`, twoBroken],
+  [
+    `${starts} 2 connections fail already`,
+    withConnections(broken('web', 'db', { before: 'fails' }), broken('web', 'cache', { before: 'fails' })),
+  ],
   [`${starts} data stays behind`, { leftData: [leftData()] }],
   [`${starts} this is not a valid image name`, { flaws: [flaw('bad-image', { isNew: true })] }],
   ['the deployment would fail', failing(failure('web'))],

@@ -18,6 +18,7 @@ window.addEventListener('message', ({ data: { parts, outdated } }: MessageEvent<
     shown.set(id, html);
   }
   showOutage(outdated);
+  element('report').classList.toggle('outdated', outdated !== '');
 
   const newTable = listTables().find(({ textContent }) => !oldTables.has(textContent));
   newTable?.scrollIntoView({ block: 'nearest' });

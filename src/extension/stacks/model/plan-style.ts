@@ -18,7 +18,7 @@ pre { white-space: pre-wrap; overflow-wrap: anywhere; }
 .bad { color: var(--vscode-errorForeground); }
 .warn::before { content: '⚠ '; color: var(--vscode-editorWarning-foreground); }
 .verdict.bad::before { content: '✗ '; }
-.outdated .bad, .outdated details, .outdated section, .outdated section .warn::before { color: var(--vscode-descriptionForeground); }
+.outdated h2, .outdated .bad, .outdated details, .outdated section, .outdated section .warn::before { color: var(--vscode-descriptionForeground); }
 .outdated svg { filter: grayscale(1); }
 .mark { white-space: nowrap; font-size: .9em; padding: 0 6px; border: 1px solid; border-radius: 8px; color: var(--vscode-errorForeground); }
 .mark.warning { color: var(--vscode-editorWarning-foreground); }

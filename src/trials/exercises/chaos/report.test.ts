@@ -24,7 +24,36 @@ const failed: ChaosResult = {
 it('each violation stops a chaos run, and the report has it with its limit', () => {
   const judgements = judgeChaos(failed);
   expect(judgements.map(stops)).toEqual([true, true]);
-  expect(reportText(reportOfChaos(failed, judgements))).toMatchInlineSnapshot();
+  expect(reportText(reportOfChaos(failed, judgements))).toMatchInlineSnapshot(`
+    "Chaos from seed 7, for 10m0s: the test has failed
+      It ran on a simulated swarm. Use the same seed to repeat it.
+
+    ✗ web had no running task for 300ms. The limit is 0s.
+
+    ✗ The request to NODE:80 from outside the swarm failed 25% of the time. The limit is 7%.
+
+    DNS lookups and requests that failed at times: 1 of 1.
+
+    Services:
+      Service  Fewest tasks  All shortages  Longest shortage  Longest outage
+      web      0/3           1m10s          40s               300ms
+      In a shortage, a service runs too few tasks. In an outage, it runs none.
+
+    DNS lookups and requests:
+      Connection                                     Failed
+      The request to NODE:80 from outside the swarm  30/120
+      All of them worked before the faults.
+
+    Faults:
+      Time  Healed after  Fault
+      1s    -             An update restarts all tasks of web
+      5s    1m0s          swarm-2 is cut off: Gossip (port 7946)
+      The times are simulated, and count from the start of the test.
+
+    Assumed to be set up by these commands:
+      docker network create -d overlay front
+    "
+  `);
 });
 
 it('a guess and a gap of the copy are doubts, with which a chaos run passes', () => {
@@ -34,7 +63,7 @@ it('a guess and a gap of the copy are doubts, with which a chaos run passes', ()
 
   const text = reportText(reportOfChaos(calm, judgements));
   expect(text).toMatch(/^Chaos from seed 7, for 10m0s: the test has passed\n/);
-  expect(text).toContain('There was nothing to test');
+  expect(text).toContain('No connection was tested');
   expect(text).toContain(
     'Not checked:\n  We assume that web starts.  [doubt: stand-in]\n  service odd: name conflicts  [doubt: uncopied]\n',
   );

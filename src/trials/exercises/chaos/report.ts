@@ -15,7 +15,7 @@ import { assumedSection } from '../../report/of-plan';
 import { specificDoubts } from '../../report/open-questions';
 import type { Report, ReportTable, Words } from '../../report/report';
 import { entriesOf, entryOf, withEntries, wordTable } from '../../report/report';
-import type { ChaosReport, Violation } from './chaos';
+import type { ChaosReport, InjectedFault, Violation } from './chaos';
 import { describeFault } from './fault-words';
 import type { Probe } from './probes';
 import type { ChaosResult } from './stack-chaos';
@@ -51,7 +51,7 @@ export function reportOfChaos(result: ChaosResult, judgements: readonly Judgemen
   return {
     title: words(say('Chaos from seed {0}, for {1}', seed, time(lasted))),
     verdict: { isClear, headline: isClear ? 'the test has passed' : 'the test has failed' },
-    basis: { swarm: [words(say('Use the same seed to repeat it.'))], stacks: [] },
+    basis: { swarm: [words(say('It ran on a simulated swarm. Use the same seed to repeat it.'))], stacks: [] },
     problems,
     counts: [words(countProbes(probes))],
     tables: tables.map((table) => wordTable(table, words)),
@@ -92,7 +92,7 @@ function describeProbe({ kind, from, what }: Probe): Message {
 
 function countProbes(probes: readonly Probe[]): Message {
   if (probes.length === 0)
-    return say('There was nothing to test: no service names another that it reaches, and no published port answers.');
+    return say('No connection was tested: no service names another that it reaches, and no published port answers.');
 
   const failing = probes.filter(({ failed }) => failed > 0);
   return say('DNS lookups and requests that failed at times: {0} of {1}.', failing.length, probes.length);
@@ -113,7 +113,7 @@ const serviceTable = ({ services }: ChaosReport): ReportTable<Message> => ({
 });
 
 const probeTable = (probes: readonly Probe[]): ReportTable<Message> => ({
-  title: say('DNS Lookups and Requests'),
+  title: say('DNS lookups and requests'),
   header: [say('Connection'), say('Failed')],
   rows: probes
     .filter(({ failed }) => failed > 0)
@@ -123,11 +123,7 @@ const probeTable = (probes: readonly Probe[]): ReportTable<Message> => ({
 
 function faultTable({ faults, updates }: ChaosReport): ReportTable<Message> {
   const events = [
-    ...faults.map(({ at, until, fault, container }) => ({
-      at,
-      until,
-      text: say('{0}', describeFault(fault, container)),
-    })),
+    ...faults.map((injected) => ({ ...injected, text: describeInjected(injected) })),
     ...updates.map(({ at, service }) => ({ at, until: at, text: say('An update restarts all tasks of {0}', service) })),
   ].sort((a, b) => a.at - b.at);
 
@@ -137,6 +133,11 @@ function faultTable({ faults, updates }: ChaosReport): ReportTable<Message> {
     rows: events.map(({ at, until, text }) => [cell(time(at)), timeCell(until - at), cell(text)]),
     legend: say('The times are simulated, and count from the start of the test.'),
   };
+}
+
+function describeInjected({ fault, container }: InjectedFault): Message {
+  const [label, ...details] = describeFault(fault, container);
+  return details.length > 0 ? say('{0}: {1}', [label], details) : label;
 }
 
 const percent = (share: number): number => Math.round(share * 1_000) / 10;
