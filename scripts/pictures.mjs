@@ -38,7 +38,7 @@ const frames = {
   plan: { part: lastGroup, window: { width: 1900 }, cut: { height: 630 } },
   map: { part: editors, window: { width: 1300, height: 460 } },
   underline: { part: editors, hover: '.squiggly-error', cut: { height: 336 } },
-  doctor: { part: lastGroup, window: { width: 900 }, cut: { height: 392 } },
+  doctor: { part: lastGroup, window: { width: 900 }, cut: { height: 328 } },
 };
 
 /** Moves a part's right edge to the right, or its top edge up. */
