@@ -47,18 +47,17 @@ function checkChangedObjects(facts: FileFacts, report: Report): void {
   // A swarm that has the object knows better than the base what it contains.
   for (const kind of ['secrets', 'configs'] as const) {
     const isRunning = (key: string) => running.some((one) => one.kind === kind && one.key === key && one.existing);
-    for (const key of Object.keys(facts.view.config[kind]))
-      if (!isRunning(key)) checkAgainstBase(facts, report, kind, key);
+    for (const [key, object] of Object.entries(facts.view.config[kind]))
+      if (!isRunning(key)) checkAgainstBase(facts, report, kind, key, object);
   }
 }
 
 type Kind = DeclaredObject['kind'];
 
-function checkAgainstBase(facts: FileFacts, report: Report, kind: Kind, key: string): void {
+function checkAgainstBase(facts: FileFacts, report: Report, kind: Kind, key: string, object: ComposeFileObject): void {
   const { view, contents, earlier } = facts;
-  const object = view.config[kind][key];
   // A variable in the name may stand for the version.
-  if (!earlier || !object || hasVariableInName(view, kind, key)) return;
+  if (!earlier || hasVariableInName(view, kind, key)) return;
 
   const nameOf = (declared: string, { name }: ComposeFileObject) => name ?? scopedName(view.name ?? 'STACK', declared);
   const name = nameOf(key, object);

@@ -6,7 +6,7 @@ import { commandLineOf } from '../../observation/data/servers';
 import { joinSentences } from '../../observation/fixes';
 import type { Problem } from '../../problems/problem';
 import { imageFacts } from '../../simulation/daemon/images/facts';
-import { imageOf } from '../../stack/change/specs';
+import { imageOf, withoutDigest } from '../../stack/change/specs';
 import { taggedImage } from '../../stack/deploy/image';
 import type { Cause } from '../cause';
 import type { ChangeFacts } from '../on-copy';
@@ -71,7 +71,7 @@ function* findLostFiles(facts: ChangeFacts): Generator<Problem> {
 }
 
 /** A running service's image has a digest that its file lacks. */
-const nameImage = (image: string): string => taggedImage(image.split('@', 1)[0] ?? '');
+const nameImage = (image: string): string => taggedImage(withoutDigest(image));
 
 const placeIn = (folder: string, name: string): string => (name.startsWith('/') ? name : `${folder}/${name}`);
 

@@ -27,8 +27,9 @@ function checkExternalObjects(facts: FileFacts, report: Report): void {
   const { view, cluster, project } = facts;
   if (cluster?.networks) checkNetworks(view, report, cluster, project);
 
-  for (const { kind, key, object, name, existing } of findRunningObjects(facts)) {
-    if (!object.external || existing || name === undefined || isCreated(project?.[kind][name])) continue;
+  for (const { kind, key, object, existing } of findRunningObjects(facts)) {
+    const { external, name = key } = object;
+    if (!external || existing || isCreated(project?.[kind][name])) continue;
     // Docker looks an object up only for a service that uses it.
     if (!view.services.some(([, service]) => usesObject(service, kind, key))) continue;
 

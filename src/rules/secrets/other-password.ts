@@ -61,8 +61,10 @@ function checkLogin(
   server: ServerSettings,
 ): void {
   const login = loginFor(reference, variables);
-  const accepted = login ? acceptedPasswords(server, login) : [];
-  if (!login || accepted.length === 0 || accepted.includes(login.password)) return;
+  if (!login) return;
+
+  const accepted = acceptedPasswords(server, login);
+  if (accepted.length === 0 || accepted.includes(login.password)) return;
 
   const message = login.user
     ? say(

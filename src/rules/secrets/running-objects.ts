@@ -7,8 +7,6 @@ export interface DeclaredObject {
   readonly kind: 'secrets' | 'configs';
   readonly key: string;
   readonly object: ComposeFileObject;
-  /** The name in the swarm, unless that needs the stack's unknown name. */
-  readonly name: string | undefined;
   readonly existing: { readonly Name: string; readonly Data?: string } | undefined;
 }
 
@@ -26,7 +24,7 @@ export function findRunningObjects({ view, cluster }: FileFacts): DeclaredObject
       const found = running.find(({ Spec }) =>
         name === undefined ? Spec.Name.endsWith(`_${key}`) : Spec.Name === name,
       );
-      return { kind, key, object, name, existing: found?.Spec };
+      return { kind, key, object, existing: found?.Spec };
     });
   });
 }

@@ -32,10 +32,12 @@ interface Account {
 
 function checkFileModes({ view: stack }: FileFacts, report: Report): void {
   for (const [name, service] of stack.services) {
+    const account = accountOf(service);
+    if (!account) continue;
+
     for (const list of ['secrets', 'configs'] as const) {
       for (const reference of service[list] ?? []) {
-        const account = reference.mode === undefined ? undefined : accountOf(service);
-        if (!account || mayRead(account, reference)) continue;
+        if (mayRead(account, reference)) continue;
         const { view, path } = stack.itemOf(name, list, reference);
         const [mode, uid] = [
           [...path, 'mode'],
