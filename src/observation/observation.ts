@@ -146,7 +146,7 @@ export const stateSince = memoizeByObject(({ CreatedAt, UpdatedAt, Status: { Tim
 /** Returns the milliseconds for which a task has been in its state. */
 export const timeInState = (task: Task, swarm: Observation): number => millisecondsSince(swarm, stateSince(task));
 
-export function nodeNameOf({ nodes }: Observation, { NodeID = '' }: Task): string {
+export function nodeNameOf({ nodes }: Pick<Observation, 'nodes'>, { NodeID = '' }: Task): string {
   const node = byID(nodes, NodeID);
   return node ? hostnameOf(node) : NodeID;
 }

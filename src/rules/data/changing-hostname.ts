@@ -1,5 +1,4 @@
 import { hasTrait } from '../../simulation/daemon/images/facts';
-import { changeTo } from '../../stack/checks/change-to';
 import { serviceFacts } from '../../stack/checks/effective-service';
 import { say } from '../../stack/checks/file-problem';
 import { commandAndEnvText } from '../../stack/checks/watchers';
@@ -42,11 +41,9 @@ function checkRabbitHostnames({ view }: FileFacts, report: Report): void {
     const suffix = replicas === undefined ? '-{{.Node.ID}}' : replicas > 1 ? '-{{.Task.Slot}}' : '';
     const fixed = `${name.replace(/[^a-z\d-]/gi, '-')}${suffix}`;
     const path = ['services', name, hostname ? 'hostname' : 'image'];
-    const set = hostname
-      ? changeTo(view, path, fixed)
-      : editFix(view.sourceOf(path), say('Set a fixed host name'), (yaml) =>
-          yaml.set(['services', name, 'hostname'], fixed),
-        );
+    const set = editFix(view.sourceOf(path), say('Set a fixed host name'), (yaml) =>
+      yaml.set(['services', name, 'hostname'], fixed),
+    );
     report.add(view, path, 'harm', message, { fixes: [set] });
   }
 }

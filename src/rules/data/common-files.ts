@@ -1,6 +1,6 @@
 // Says whether the database servers of two services open the same files. Data belongs to a volume on a node, not to a service.
 import type { ContainerSpec, Mount, Node } from '../../api';
-import { isAtOrBelow, pathsOverlap } from '../../formats/paths';
+import { pathsOverlap } from '../../formats/paths';
 import { chosenDataFolder, findDeclaredDataFolders, holdsServerData, trimFolder } from '../../observation/data/mounts';
 import { commandLineOf, isDatabase, runsDatabaseServer } from '../../observation/data/servers';
 import { nodeMeetsConstraints } from '../../observation/slots';
@@ -53,7 +53,7 @@ export function listServerFiles(container: ContainerSpec, images?: string) {
     const holdsFiles = holdsServerData(mount, container, images) || (folders.length === 0 && mayHoldDatabase(mount));
     if (!mount.Source || perService.test(mount.Source) || !holdsFiles) return [];
 
-    const inside = folder && isAtOrBelow(folder, target) ? folder.slice(target.length) : '';
+    const inside = folder?.slice(target.length) ?? '';
     return { ...data, location: locateStorage(mount) + inside };
   });
 }

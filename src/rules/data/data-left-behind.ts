@@ -84,8 +84,10 @@ function findOtherMount(swarm: ExaminedSwarm, service: Service, since: number): 
   const data = storedDataOf(from.Spec.ContainerSpec, swarm.volumes).find(
     (one) => one.mount.Source && lacks(current, one) && !mountsSource(service.Spec, one.mount),
   );
-  const to = data && started.find((task) => lacks(task, data));
-  if (!data || !to || Date.parse(to.CreatedAt) < since) return undefined;
+  if (!data) return undefined;
+
+  const to = started.find((task) => lacks(task, data)) ?? current;
+  if (Date.parse(to.CreatedAt) < since) return undefined;
 
   const nodes = [nodeNameOf(swarm, from)];
   const next = current.Spec.ContainerSpec?.Mounts?.find(({ Target }) => Target === data.mount.Target)?.Source;

@@ -1,7 +1,7 @@
 // Finds the nodes that have a service's data.
 import type { Service, Task, TaskSpec } from '../../api';
 import { hasWrittenData } from '../../observation/data/writers';
-import { byID, isRunning } from '../../observation/observation';
+import { isRunning, nodeNameOf } from '../../observation/observation';
 import { nodeMeetsConstraints } from '../../observation/slots';
 import { hostnameOf } from '../../observation/swarm-problem';
 import type { ClusterView } from '../../stack/checks';
@@ -14,11 +14,8 @@ export interface Holder {
   readonly isForgotten?: boolean;
 }
 
-export const holdersOf = (tasks: readonly Task[], { nodes }: ClusterView): Holder[] =>
-  tasks.map(({ Spec, NodeID = '' }) => {
-    const node = byID(nodes, NodeID);
-    return { spec: Spec, node: node ? hostnameOf(node) : NodeID };
-  });
+export const holdersOf = (tasks: readonly Task[], cluster: ClusterView): Holder[] =>
+  tasks.map((task) => ({ spec: task.Spec, node: nodeNameOf(cluster, task) }));
 
 export const isScaledToZero = ({ Spec }: Service): boolean => Spec.Mode?.Replicated?.Replicas === 0;
 

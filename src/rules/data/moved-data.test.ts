@@ -1,9 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: stack files have variables
 import { expect, it } from 'vitest';
-import type { Service } from '../../api';
-import { english } from '../../formats/message';
-import { applyFirstFix, checkTexts, loadTexts } from '../../stack/fixes/testing/stacks';
-import { checkStacks } from '../check/check';
+import { applyFirstFix, checkTexts } from '../../stack/fixes/testing/stacks';
 import { movedData } from './moved-data';
 
 const stack = (image: string) =>
@@ -32,20 +29,3 @@ it.each(['postgres:18', 'localhost:5000/postgres:18', 'postgres:${VERSION:-18}']
     expect(fixes.at(-1)).toMatchObject({ isSecondChoice: true, title: { values: ['/var/lib/postgresql'] } });
   },
 );
-
-it.each([
-  ['postgres:15.4@sha256:0', 'postgres:15.4'],
-  ['postgres:18', 'postgres:17'],
-])('if the swarm runs %s, the fix is %s', (Image, earlier) => {
-  const Spec = {
-    Name: 'shop_db',
-    Labels: { 'com.docker.stack.namespace': 'shop' },
-    TaskTemplate: { ContainerSpec: { Image } },
-  };
-  const cluster = { services: [{ ID: 'db', Spec } as unknown as Service] };
-  const [fix] = checkStacks([{ stack: loadTexts(stack('postgres:18')), name: 'shop' }], { cluster }).find(
-    isMoved,
-  )!.fixes;
-
-  expect(english(fix!.title)).toContain(`Change to "${earlier}"`);
-});

@@ -224,8 +224,7 @@ function* findSecondWriter(
   { name, before, running, wanted, rollout }: TrialService,
   { cluster, images }: ChangeFacts,
 ): Generator<Problem> {
-  const sharesNode = new Set(running.map(({ NodeID }) => NodeID)).size < running.length;
-  if (!before || !cluster || sharesNode) return;
+  if (!before || !cluster) return;
 
   const { ContainerSpec: container = {}, Placement } = wanted.TaskTemplate;
   const replicas = wanted.Mode?.Replicated?.Replicas ?? 0;
@@ -235,18 +234,20 @@ function* findSecondWriter(
   if (!overlaps && !grows) return;
 
   const meetOnNode = Placement?.MaxReplicas !== 1 && (overlaps || replicas > nodesFor(wanted, cluster).length);
+  const sharesNode = new Set(running.map(({ NodeID }) => NodeID)).size < running.length;
   const known = withImageRecords(images, cluster.images);
+  const isServer = isDatabase(container, known);
+
   const contested = storedDataOf(container, cluster.volumes, known).filter(({ mount, place }) => {
-    // The old and the new task of an update have the same slot.
-    if (!mount.Source || (isPerSlot(mount) && !overlaps)) return false;
-    if (place !== 'node' && isDatabase(container, known)) return mayHoldDatabase(mount);
+    // The old and the new task of an update have the same slot. Replicas on one node already share any other volume.
+    if (!mount.Source || (isPerSlot(mount) ? !overlaps : sharesNode)) return false;
+    if (place !== 'node' && isServer) return mayHoldDatabase(mount);
     if (mount.Type === 'bind' && unlockedTarget.test(mount.Target ?? '')) return false;
     return place !== 'shared' && meetOnNode;
   });
   if (contested.length === 0) return;
 
   const sources = shortList(contested.map((data) => data.name));
-  const isServer = isDatabase(container, withImageRecords(images, cluster.images));
   if (overlaps && isServer && contested.some(({ mount }) => mayHoldDatabase(mount))) {
     const message = say(
       'With start-first, the new task of {0} can open {1} while the old one still writes to it. That corrupts a database.',
