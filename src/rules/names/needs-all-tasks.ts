@@ -1,8 +1,9 @@
 import { readScrapeTargets } from '../../formats/prometheus';
 import { choosesVirtualIP, disablesTraefik, pinsClients } from '../../formats/proxies/traefik/labels';
+import type { Level } from '../../problems/level';
 import { changePartTo } from '../../stack/checks/change-to';
-import { capacityFor, demandOf } from '../../stack/checks/cluster/capacity';
 import { settingFiles, settingTexts } from '../../stack/checks/contents';
+import type { NetworkName } from '../../stack/checks/discovery/names';
 import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import type { ComposeService } from '../../stack/compose/types';
@@ -10,6 +11,7 @@ import { traefikPairsOf } from '../../stack/proxies/pairs';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
+import { countTasks } from '../placement/room';
 import type { Lookup } from './lookups';
 import { listLookups } from './lookups';
 
@@ -48,9 +50,9 @@ const targetSettings =
  * caller. `tasks.NAME` resolves to all tasks (DISC-51, DISC-53).
  */
 function checkMembers(view: StackView, report: Report, { client: name, reference, target }: Lookup<'reached'>): void {
-  if (reference.host.toLowerCase().startsWith('tasks.') || target.kind === 'hostname') return;
-  const service = view.config.services[target.service]!;
-  if (service.deploy?.endpoint_mode?.toLowerCase() === 'dnsrr' || view.replicasOf(service) === 1) return;
+  const service = findBalancedService(view, reference.host, target);
+  if (!service) return;
+
   const { in: text, start, host } = reference;
   if (text.place !== 'environment' && text.place !== 'command') return;
   const before = text.before + text.text.slice(0, start);
@@ -74,22 +76,17 @@ function checkScrapeTargets(facts: FileFacts, report: Report): void {
   const { view, names, contents } = facts;
   for (const [name, service] of contents.size > 0 ? view.services : []) {
     const targets = settingTexts(view, service, contents).flatMap(readScrapeTargets);
-    const hosts = targets.map(({ host }) => host).filter((host) => !host.startsWith('tasks.'));
 
-    for (const host of new Set(hosts)) {
-      const [target] = names.find(host);
-      const server = target && target.kind !== 'hostname' && view.config.services[target.service];
-      if (!server || !balancesTasks(view, server)) continue;
+    for (const host of new Set(targets.map(({ host }) => host))) {
+      const server = findBalancedService(view, host, names.find(host)[0]);
+      if (!server) continue;
 
       const message = say(
         '"{0}" scrapes only one task of "{1}" at a time, because that name resolves to one virtual IP. List "tasks.{1}" in dns_sd_configs, with the type A.',
         name,
         host,
       );
-      report.add(view, ['services', name], mayHaveOneTask(facts, server) ? 'warning' : 'harm', message, {
-        key: true,
-        host,
-      });
+      report.add(view, ['services', name], levelFor(facts, server), message, { key: true, host });
     }
   }
 }
@@ -132,19 +129,15 @@ function checkStickiness(facts: FileFacts, report: Report): void {
 
     const pinned = contents.size > 0 ? pinnedHosts(settingFiles(view, service, contents)) : [];
     for (const [host, setting] of pinned) {
-      const [target] = names.find(host);
-      const server = target && target.kind !== 'hostname' && view.config.services[target.service];
-      if (!server || host.startsWith('tasks.') || !balancesTasks(view, server)) continue;
+      const server = findBalancedService(view, host, names.find(host)[0]);
+      if (!server) continue;
 
       const message = say(
         '"{0}" can’t keep a client on one task, because "{1}" resolves to one virtual IP, which forwards each connection to any task. Let the proxy look up "tasks.{1}" again and again.',
         setting,
         host,
       );
-      report.add(view, ['services', name], mayHaveOneTask(facts, server) ? 'warning' : 'harm', message, {
-        key: true,
-        host,
-      });
+      report.add(view, ['services', name], levelFor(facts, server), message, { key: true, host });
     }
   }
 }
@@ -166,13 +159,21 @@ function pinnedHosts(text: string): Map<string, string> {
 const balancesTasks = (view: StackView, service: ComposeService): boolean =>
   service.deploy?.endpoint_mode?.toLowerCase() !== 'dnsrr' && (view.replicasOf(service) ?? Infinity) > 1;
 
-/** Only known nodes show how many tasks a global service has. */
-function mayHaveOneTask({ view, cluster }: FileFacts, service: ComposeService): boolean {
-  if (view.replicasOf(service) !== undefined) return false;
+/** Returns the service that has a name, if that name resolves to one virtual IP for several tasks. */
+function findBalancedService(
+  view: StackView,
+  host: string,
+  owner: NetworkName | undefined,
+): ComposeService | undefined {
+  if (!owner || owner.kind === 'hostname' || /^tasks\./i.test(host)) return undefined;
 
-  const demand = demandOf(service);
-  return !demand || capacityFor(demand, cluster?.nodes ?? []).filter(({ tasks }) => tasks > 0).length < 2;
+  const service = view.config.services[owner.service]!;
+  return balancesTasks(view, service) ? service : undefined;
 }
+
+/** It is harm if the service surely has several tasks. For a global service, only known nodes show that. */
+const levelFor = (facts: FileFacts, service: ComposeService): Level =>
+  (countTasks(facts, service) ?? 1) > 1 ? 'harm' : 'warning';
 
 function checkLabels(facts: FileFacts, report: Report, name: string, service: ComposeService): void {
   const { view } = facts;
@@ -186,5 +187,5 @@ function checkLabels(facts: FileFacts, report: Report, name: string, service: Co
     'The sticky cookie of "{0}" has no effect, because this label sends all requests to one virtual IP, which forwards each connection to any task. Remove the label.',
     name,
   );
-  report.add(virtual.view, virtual.path, mayHaveOneTask(facts, service) ? 'warning' : 'harm', message);
+  report.add(virtual.view, virtual.path, levelFor(facts, service), message);
 }

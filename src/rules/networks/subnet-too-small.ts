@@ -3,6 +3,7 @@ import { hasUnknownPart } from '../../stack/compose/unknown';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
+import { countTasks } from '../placement/room';
 import type { DeclaredNetwork } from './declared-networks';
 import { listCreatedNetworks } from './declared-networks';
 import { subnetFull } from './subnet-full';
@@ -32,18 +33,18 @@ function checkSizes(facts: FileFacts, report: Report): void {
   for (const network of listCreatedNetworks(facts.view)) checkSize(facts, report, network);
 }
 
-function checkSize({ view, cluster }: FileFacts, report: Report, { name, subnets }: DeclaredNetwork): void {
+function checkSize(facts: FileFacts, report: Report, { name, subnets }: DeclaredNetwork): void {
+  const { view, cluster } = facts;
   // A variable may name a larger network.
   if (hasUnknownPart(name)) return;
 
-  const nodes = cluster?.nodes?.length;
   let [services, tasks] = [0, 0];
   for (const [, service] of view.services) {
     if (!view.networksOf(service).includes(name)) continue;
     if (service.deploy?.endpoint_mode?.toLowerCase() !== 'dnsrr') services++;
-    tasks += view.replicasOf(service) ?? nodes ?? 1;
+    tasks += countTasks(facts, service) ?? 1;
   }
-  const balancers = Math.min(tasks, nodes ?? 1);
+  const balancers = Math.min(tasks, cluster?.nodes?.length ?? 1);
   const sizes = subnets.length > 0 ? subnets.map(({ prefix }) => prefix.length) : [usualSize];
   if (subnets.some(({ prefix }) => prefix.family === 6)) return;
   const has = sizes.reduce((sum, length) => sum + Math.max(0, 2 ** (32 - length) - 3), 0);

@@ -19,6 +19,18 @@ export function cpusOf(text: string): number {
   }
 }
 
+/** Counts a service's tasks. A global one has one on each active node that meets its constraints, if those are known. */
+export function countTasks({ view, cluster }: FileFacts, service: ComposeService): number | undefined {
+  const replicas = view.replicasOf(service);
+  if (replicas !== undefined) return replicas;
+
+  const demand = demandOf(service);
+  if (!demand || !cluster?.nodes) return undefined;
+
+  // A task that lacks resources is pending, and still counts.
+  return capacityFor({ ...demand, nanoCpus: 0, memory: 0 }, cluster.nodes).filter(({ tasks }) => tasks > 0).length;
+}
+
 /** A service for whose tasks the nodes have too little room. */
 export interface Shortage {
   readonly name: string;

@@ -9,7 +9,7 @@ import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
 import { noSuitableNode } from './no-suitable-node';
 import type { Shortage } from './room';
-import { cpusOf, findShortages, isJob } from './room';
+import { countTasks, cpusOf, findShortages, isJob } from './room';
 
 export const tooManyReplicas: Cause = {
   code: 'too-many-replicas',
@@ -34,7 +34,7 @@ function checkReplicas(facts: FileFacts, report: Report): void {
 
   const shortages = findShortages(facts);
   for (const shortage of shortages) if (shortage.room > 0) reportShortage(view, report, shortage);
-  if (shortages.length === 0) checkTotal(view, report, cluster.nodes);
+  if (shortages.length === 0) checkTotal(facts, report, cluster.nodes);
 }
 
 function reportShortage(view: StackView, report: Report, { name, rooms, room, wanted }: Shortage): void {
@@ -60,7 +60,8 @@ function checkOneNode(view: StackView, report: Report, name: string, service: Co
 }
 
 /** Checks that the whole stack's reservations fit at once, since they are held even when unused. */
-function checkTotal(view: StackView, report: Report, nodes: ClusterView['nodes'] & object): void {
+function checkTotal(facts: FileFacts, report: Report, nodes: ClusterView['nodes'] & object): void {
+  const { view } = facts;
   const active = nodes.filter((node) => node.Spec.Availability === 'active' && node.Status?.State !== 'down');
   const has = { cpus: 0, memory: 0 };
   for (const { Description } of active) {
@@ -69,7 +70,7 @@ function checkTotal(view: StackView, report: Report, nodes: ClusterView['nodes']
   }
   const wants = { cpus: 0, memory: 0 };
   for (const [, service] of view.services) {
-    const tasks = isJob(service) ? 0 : (view.replicasOf(service) ?? active.length);
+    const tasks = isJob(service) ? 0 : (countTasks(facts, service) ?? 0);
     const { cpus, memory = 0 } = service.deploy?.resources?.reservations ?? {};
     wants.cpus += tasks * (cpus ? cpusOf(cpus) : 0);
     wants.memory += tasks * memory;
