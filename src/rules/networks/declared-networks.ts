@@ -19,7 +19,6 @@ type Prefix = NonNullable<ReturnType<typeof parsePrefix>>;
 export interface Subnet {
   readonly network: string;
   readonly text: string;
-  readonly prefix: Prefix;
   /** Undefined for a subnet that isn't in the files. */
   readonly path?: Path;
 }
@@ -27,7 +26,7 @@ export interface Subnet {
 export interface DeclaredNetwork {
   readonly name: string;
   readonly isExternal: boolean;
-  readonly subnets: readonly Required<Subnet>[];
+  readonly subnets: readonly (Required<Subnet> & { readonly prefix: Prefix })[];
   readonly invalid: readonly { readonly text: string; readonly path: Path }[];
 }
 

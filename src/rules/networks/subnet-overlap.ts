@@ -3,7 +3,7 @@ import { say } from '../../formats/message';
 import type { Observation } from '../../observation/observation';
 import { subnetsOf } from '../../observation/subnets';
 import { shortList } from '../../observation/swarm-problem';
-import { cidrsOverlap, parsePrefix } from '../../simulation/network/ipam';
+import { cidrsOverlap } from '../../simulation/network/ipam';
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
 import type { StackView } from '../../stack/checks/stack-view';
 import type { Path } from '../../stack/yaml/values';
@@ -79,7 +79,7 @@ export function explainOverlap(task: Task, nodes: string, swarm: Observation): P
 }
 
 /** The default subnet of the ingress network (ALLOC-11). */
-const ingress: Subnet = { network: 'ingress', text: '10.0.0.0/24', prefix: parsePrefix('10.0.0.0/24')! };
+const ingress: Subnet = { network: 'ingress', text: '10.0.0.0/24' };
 
 /** The default bridges of each node, with their default subnets. */
 const usualBridges = [
@@ -88,7 +88,7 @@ const usualBridges = [
 ] as const;
 
 function checkOverlaps({ view, cluster }: FileFacts, report: Report): void {
-  const taken: Subnet[] = cluster?.networks ? runningSubnets(view, cluster) : [ingress];
+  const taken: Subnet[] = cluster?.networks ? runningSubnets(view, cluster.networks) : [ingress];
   for (const subnet of listCreatedNetworks(view).flatMap(({ subnets }) => subnets)) {
     reportOverlap(view, report, subnet, taken);
     taken.push(subnet);
@@ -98,17 +98,16 @@ function checkOverlaps({ view, cluster }: FileFacts, report: Report): void {
     checkBridges(view, report, cluster, path, text);
 }
 
-function runningSubnets(view: StackView, cluster: ClusterView): Subnet[] {
-  const own = new Set(Object.keys(view.config.networks));
-  return cluster.networks!.flatMap((network) => {
-    // Skip the stack's own networks from an earlier deployment.
-    const isOwn = [...own].some((name) => view.networkName(name) === network.Name || network.Name.endsWith(`_${name}`));
-    if (network.Scope !== 'swarm' || isOwn) return [];
-    return (network.IPAM?.Config ?? []).flatMap(({ Subnet: text = '' }): Subnet[] => {
-      const prefix = parsePrefix(text);
-      return prefix ? [{ network: network.Name, text, prefix }] : [];
-    });
-  });
+/** Lists the subnets of the swarm's networks, without those from an earlier deployment of this stack. */
+function runningSubnets(view: StackView, networks: readonly NetworkResource[]): Subnet[] {
+  const created = Object.keys(view.config.networks).filter((key) => !view.config.networks[key]?.external);
+  // A stack without a known name may have any prefix.
+  const isOwn = ({ Name }: NetworkResource) =>
+    created.some((key) => (view.networkName(key) ? view.networkName(key) === Name : Name.endsWith(`_${key}`)));
+
+  return networks
+    .filter((network) => network.Scope === 'swarm' && !isOwn(network))
+    .flatMap((network) => listRunningSubnets(network).map((text) => ({ network: network.Name, text })));
 }
 
 /** Reports an overlapping subnet. The network is still created, but no task on it ever starts (ALLOC-15). */
