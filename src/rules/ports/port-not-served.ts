@@ -72,18 +72,19 @@ function checkTargetPorts(view: StackView, report: Report): void {
     // Skip a service with `build`, `entrypoint` or `env_file`, which may add settings that the file doesn't show.
     // Ignore `ports` and `expose`, which don't prove that the image listens.
     const isPlain = ['build', 'entrypoint', 'env_file'].every((key) => !view.has(['services', name, key]));
-    if (protocol !== 'tcp' || !isPlain || typeof target !== 'number') continue;
+    // A target that an unset variable holds is 0.
+    if (protocol !== 'tcp' || !isPlain || typeof target !== 'number' || target === 0) continue;
     const served = isServed({ ...service, ports: [], expose: [] }, target);
-    if (served.answers || !served.inside || hasUnknownPart([service.command, service.environment])) continue;
+    if (served.answers || hasUnknownPart([service.command, service.environment])) continue;
     const message = say('"{0}" doesn’t listen on {1}. Its image listens on {2}.', name, target, served.inside);
     const hasOtherWayIn = service.ports?.some((other) => usualPorts(service)?.includes(Number(other.target)));
     report.add(view, path, hasOtherWayIn ? 'warning' : 'harm', message);
   }
 }
 
-function checkAddress(view: StackView, report: Report, { client, reference, target }: Lookup<'reached'>): void {
+function checkAddress(view: StackView, report: Report, { reference, target }: Lookup<'reached'>): void {
   const service = view.config.services[target.service]!;
-  if (reference.port === undefined || target.service === client) return;
+  if (reference.port === undefined) return;
   const served = isServed(service, reference.port);
   if (served.answers) return;
   const { host, port, in: text } = reference;
