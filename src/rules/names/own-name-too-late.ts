@@ -61,11 +61,13 @@ function checkOwnNames({ view, names }: FileFacts, report: Report): void {
     const test = gatingHealthTest(service);
     if (!test || !mayHaveStartSetting(service)) continue;
 
-    const early = [service.hostname, ...(service.extra_hosts ?? [])].map((entry) => entry?.split(/[:=]/)[0]);
+    const early = [service.hostname, ...(service.extra_hosts ?? [])].map(
+      (entry) => entry?.toLowerCase().split(/[:=]/)[0],
+    );
     const isLate = (host: string) =>
-      !early.includes(host) &&
+      !early.includes(host.toLowerCase()) &&
       !hasUnknownPart(host) &&
-      names.find(host).some((owner) => owner.service === name && owner.kind !== 'hostname');
+      names.find(host).some((owner) => owner.service === name);
     const texts = [...serviceTexts(view, name, 'environment'), ...serviceTexts(view, name, 'command')];
     const [first] = texts.flatMap((text) =>
       neededHosts(text, test).flatMap((found) =>
@@ -89,10 +91,9 @@ function checkOwnNames({ view, names }: FileFacts, report: Report): void {
   }
 }
 
-function testOwnName({ holder, client, target, isGuess }: LocatedSymptom): Verdict {
+function testOwnName({ holder, client, target }: LocatedSymptom): Verdict {
   // A healthy task would give the name an address.
-  if (holder.kind !== 'near' || isGuess || !holder.servers.includes(client) || holder.tasks.length > 0)
-    return 'ruled-out';
+  if (holder.kind !== 'near' || !holder.servers.includes(client) || holder.tasks.length > 0) return 'ruled-out';
 
   const { Name, TaskTemplate } = client.Spec;
   if (!hasHealthCheck(TaskTemplate))
