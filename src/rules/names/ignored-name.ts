@@ -45,8 +45,8 @@ function checkIgnoredNames(facts: FileFacts, report: Report): void {
             dead.service,
           );
 
-    const isOwn = dead.by === 'container_name' && dead.service in view.config.services;
-    const fixes = [...(isOwn ? aliasFixes(view, dead.service) : []), ...changeHostTo(view, reference, dead.service)];
+    const aliases = dead.by === 'container_name' ? aliasFixes(view, dead.service) : [];
+    const fixes = [...aliases, ...changeHostTo(view, reference, dead.service)];
 
     // A container's name is wrong for every service that gets the env file.
     const isWrongForAll = !isDoubtful && isEnvFileEntry(reference.in.path) && reference.certainty === 'sure';

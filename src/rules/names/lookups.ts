@@ -153,7 +153,6 @@ class Resolver {
   #lookUpUnknown(reference: Reference, host: string, fullNames: readonly string[]): Outcome | undefined {
     const dead = this.names.findIgnored(host);
     if (dead) return { kind: 'ignored', dead, isDoubtful: false };
-    if (reference.certainty !== 'sure') return undefined;
 
     const meant = this.names.suggestName(host, this.#networks);
     if (meant) return { kind: 'misspelt', meant, isDoubtful: fullNames.length > 0 };
@@ -218,7 +217,6 @@ class Resolver {
 
   /** Returns the host name with each `dns_search` domain appended. */
   #searchNames(host: string): string[] {
-    if (host.endsWith('.')) return [];
     return (this.service.dns_search ?? []).filter((domain) => domain !== '.').map((domain) => `${host}.${domain}`);
   }
 

@@ -82,30 +82,21 @@ function reportUnreachable(
   const related = [{ path: ['services', target.service], message: say('"{0}" is defined here', target.service) }];
   const fixes = joinFixes(names, client, reference.host, level === 'harm');
 
-  const own = networks.join(', ');
+  const values = [reference.host, client, theirs.join(', '), networks.join(', ')];
   const bothPublish = service.ports?.length && view.config.services[target.service]?.ports?.length;
   const message = isDoubtful
     ? say(
         'This stack’s service "{0}" doesn’t resolve from "{1}", because they share no network. "{0}" is on {2}, "{1}" on {3}.',
-        reference.host,
-        client,
-        theirs.join(', '),
-        own,
+        ...values,
       )
     : bothPublish
       ? say(
           '"{0}" doesn’t resolve from "{1}", because they share only the ingress network, which has no DNS names. "{0}" is on {2}, "{1}" on {3}.',
-          reference.host,
-          client,
-          theirs.join(', '),
-          own,
+          ...values,
         )
       : say(
           '"{0}" doesn’t resolve from "{1}", because they share no network. "{0}" is on {2}, "{1}" on {3}.',
-          reference.host,
-          client,
-          theirs.join(', '),
-          own,
+          ...values,
         );
   reportAtHost(view, report, reference, level, message, { fixes, related });
 }

@@ -93,9 +93,8 @@ function checkOwnHost(view: StackView, report: Report, { client: name, reference
     if (!software.variableWords) return false;
     return port === undefined ? namesServer(text.key, software) : usualPorts(other)?.includes(port);
   };
-  const meant = view.services.filter(([key, other]) => key !== name && isMeant(other));
-  const [target] = meant;
-  if (meant.length !== 1 || isMeant(service) || !target) return;
+  const [target, rival] = view.services.filter(([, other]) => isMeant(other));
+  if (!target || rival || target[0] === name) return;
   if (!view.networksOf(target[1]).some((network) => networks.includes(network))) return;
   const part = { offset: text.offset + start, length: host.length };
   const fixes = changePartTo(text.layer ?? view, text.path, part, target[0]);

@@ -62,7 +62,7 @@ function checkNodes(facts: FileFacts, report: Report): void {
   for (const { name, demand, rooms } of findShortages(facts).filter(({ room }) => room === 0)) {
     const deploy = ['services', name, 'deploy'];
     const placement = [...deploy, 'placement'];
-    const asksConstraint = demand.constraints.length > 0 && view.has([...placement, 'constraints']);
+    const asksConstraint = demand.constraints.length > 0;
     const resources = [...deploy, 'resources', 'reservations'];
     const path = asksConstraint ? [...placement, 'constraints'] : view.has(resources) ? resources : ['services', name];
     const message = say('No node can run "{0}": {1}.', name, reasonsByNode(rooms));
