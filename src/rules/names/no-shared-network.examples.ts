@@ -1,5 +1,12 @@
+import { stackLabel } from '../../stack';
 import type { Example } from '../check/testing/example';
 import { services } from '../check/testing/example';
+import { onError } from '../networks/testing/finders';
+import { swarmWith } from '../networks/testing/swarm';
+import { inFiles } from '../testing/finders';
+import { table } from '../testing/table';
+import { noSharedNetwork } from './no-shared-network';
+import { db, externalDefault, fromEnvFile, stackWith, traefik, variables, web } from './testing/stacks';
 
 const behindTraefik = (labels: string, more = '') =>
   services(
@@ -79,4 +86,106 @@ export const examples: readonly Example[] = [
       'api: {image: x, networks: {a: {aliases: [other]}, b: {}}}',
     )}networks: {a: {}, b: {}}`,
   },
+];
+
+const published = { ports: ['80'] };
+const sharer = (more: object) => ({ job: { image: 'shop', env_file: 'app.env', networks: ['back'], ...more } });
+const route = { deploy: { labels: ['traefik.http.routers.web.rule=Path(`/`)'] } };
+const inShop = { Labels: { [stackLabel]: 'shop' } };
+const onHost = { network: 'host' };
+
+export const tables = [
+  table(
+    inFiles(noSharedNetwork),
+    [
+      'a service calls one on another network',
+      stackWith(
+        { web: { image: 'shop', environment: { DB_HOST: 'db' } }, db: { image: 'acme/db', networks: ['back'] } },
+        { networks: { back: {} } },
+      ),
+      /^harm at db: "db" doesn’t resolve from "web", because they share no network/,
+    ],
+    ['they share a network', web({ networks: ['back'] })],
+    ['extra_hosts has the name', web({ extra_hosts: ['db:192.0.2.1'] })],
+    ['a variable names the server’s network', db({ networks: ['$NETWORK'] })],
+    [
+      'a search domain leads to an alias on the client’s network',
+      stackWith({
+        web: { dns_search: ['corp'] },
+        rows: { image: 'acme/db', networks: { default: { aliases: ['db.corp'] } } },
+      }),
+    ],
+    ['both publish a port', stackWith({ web: published, db: published }), 'only the ingress network'],
+    ['only the client publishes a port', web(published), 'share no network'],
+    ['the variable may hold no host', variables({ DB_HOST: undefined, TARGET: 'db' }), 'warning at db'],
+    ['the command may only write the name to a file', web({ command: 'sh -c "env > /app/settings"' }), 'warning at db'],
+    [
+      'another stack may have the name on an external network',
+      stackWith({}, externalDefault),
+      'warning at db: This stack’s service',
+    ],
+    [
+      'there, the variable may hold no host',
+      web({ environment: { DB_HOST: undefined, TARGET: 'db' } }, externalDefault),
+      'warning at db',
+    ],
+    ['an env file has the name', fromEnvFile('DB_HOST=db'), 'warning at app.env'],
+    ['a service on the server’s network gets that file too', fromEnvFile('DB_HOST=db', sharer({}))],
+    [
+      'that service is a cache, which ignores the name',
+      fromEnvFile('DB_HOST=db', sharer({ image: 'redis:8' })),
+      'warning at app.env',
+    ],
+    [
+      'a service on an external network gets that file too',
+      fromEnvFile('DB_HOST=db', sharer({ networks: ['edge'] }), { networks: { edge: { external: true } } }),
+      'from "job"',
+    ],
+    [
+      'neither service with that file reaches the server',
+      fromEnvFile('DB_HOST=db', sharer({ networks: ['default'] })),
+      ['from "web"', 'from "job"'],
+    ],
+  ),
+  table(
+    inFiles(noSharedNetwork),
+    [
+      'a service with a route is on no network of Traefik',
+      stackWith({ proxy: traefik, web: { image: 'nginx', networks: ['back'], ...route } }, { networks: { back: {} } }),
+      'harm at networks: "proxy" can’t reach "web"',
+    ],
+    ['they share a network', web({ networks: ['back', 'default'] })],
+    ['a variable names its network', web({ networks: ['$NETWORK'] })],
+    ['it lists no networks', stackWith({ proxy: { networks: ['back'] }, web: { networks: undefined } }), 'harm at web'],
+  ),
+  table(
+    onError(noSharedNetwork),
+    [
+      'a service on another network has the name',
+      swarmWith({
+        networks: { front: { subnet: '10.0.2.0/24' } },
+        services: { app: { networks: { front: [] } } },
+        error: { answer: 'unresolved', host: 'db' },
+      }),
+      /^confirmed: db doesn't resolve.*db is on back/s,
+    ],
+    ['they share a network', { services: { app: { networks: { back: [] } } } }],
+    [
+      'they share one on which the server lacks the alias',
+      {
+        services: { app: inShop, db: { ...inShop, networks: { back: ['store'], front: [] } } },
+        error: { host: 'store' },
+      },
+    ],
+    ['the name has resolved', { error: { answer: 'timeout' } }],
+    [
+      'the client calls the server’s address',
+      { error: { answer: 'timeout', address: '10.0.1.6' } },
+      'an address of db',
+    ],
+    ['the server is on no network', { services: { db: { networks: {} } } }, /on the same network\.$/],
+    ['the server is on the host’s network', { tasks: { db1: onHost } }, 'db is on the host’s network'],
+    ['the client is on the host’s network', { tasks: { app1: onHost } }, 'app is on the host’s network'],
+    ['both are on the host’s network', { tasks: { app1: onHost, db1: onHost } }, 'db is on the host’s network'],
+  ),
 ];
