@@ -24,6 +24,7 @@ export const tables = [
       'failure at dnsrr',
     ],
     ['the service has a virtual IP', web({ deploy: { endpoint_mode: 'vip' } })],
+    ['it publishes no port', web({ ports: undefined })],
     ['each port is in host mode', web({ ports: [hostPort] })],
     ['only one of two ports is in host mode', web({ ports: [hostPort, '81:81'] }), 'failure at dnsrr'],
   ),
