@@ -16,6 +16,7 @@ export const tables = [
     ['both are public, and may be behind routers', { nodes: { one: at('203.0.113.8') } }, /^possible.*--probe/],
     ['both are private', { nodes: { two: at('192.168.1.2') } }],
     ['both tasks are on one node', { tasks: { db1: { node: 'one' } } }],
+    ['the client’s node has left the swarm', { tasks: { app1: { node: 'gone', state: 'shutdown' } } }, /^possible/],
     ['the nodes couldn’t be read', { unread: 'nodes' }],
   ),
   table(

@@ -14,6 +14,7 @@ export const tables = [
       'PROBE: {"balancers":["one"]}',
     ],
     ['the client calls the tasks', { error: { host: 'tasks.db' } }],
+    ['the networks couldn’t be read', { unread: 'networks' }],
     ['the host is outside the swarm', { error: { host: 'db.example.com' } }],
   ),
   table(

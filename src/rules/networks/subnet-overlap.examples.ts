@@ -1,9 +1,12 @@
+import { english } from '../../formats/message';
+import { byID } from '../../observation/observation';
 import type { Example } from '../check/testing/example';
 import { service } from '../check/testing/example';
 import { stackWith, web } from '../names/testing/stacks';
 import { inFiles } from '../testing/finders';
 import { table } from '../testing/table';
-import { subnetOverlap } from './subnet-overlap';
+import { explainOverlap, subnetOverlap } from './subnet-overlap';
+import { buildSwarm, swarmWith } from './testing/swarm';
 
 export const examples: readonly Example[] = [
   {
@@ -35,7 +38,19 @@ const local = (Driver: string) => ({
   },
 });
 
+/** Explains why a node rejects a task on 10.0.1.0/24, if the manager has a local network with this subnet. */
+function explainRejection(subnet: string): string[] {
+  const { networks: localNetworks } = buildSwarm({ ...swarmWith({}), networks: { legacy: { subnet } } });
+  const swarm = { ...buildSwarm(swarmWith({})), localNetworks };
+  return [english(explainOverlap(byID(swarm.tasks, 'db1')!, 'two', swarm).fix)];
+}
+
 export const tables = [
+  table(
+    explainRejection,
+    ['a rejected task’s network overlaps a local one of the manager', '10.0.0.0/16', 'local network legacy'],
+    ['the manager has no such network', '10.7.0.0/24', 'A local network on two'],
+  ),
   table(
     inFiles(subnetOverlap),
     [

@@ -1,6 +1,6 @@
 // A running swarm as a plain input, whose parts a row can change by their names.
 import { toMerged } from 'es-toolkit';
-import type { ContainerSpec, NetworkResource, Node, Task, TaskSpec, TaskState } from '../../../api';
+import type { ContainerSpec, NetworkAttachment, NetworkResource, Node, Task, TaskSpec, TaskState } from '../../../api';
 import type { ServiceFacts } from '../../../diagnosis/testing/timeline';
 import { at, serviceOf, swarmAt, taskOf } from '../../../diagnosis/testing/timeline';
 import type { ConnectionSymptom } from '../../connection-symptom';
@@ -130,9 +130,9 @@ export function buildSwarm(input: SwarmInput): ExaminedSwarm {
     } = facts;
     const owner = buildService([service, input.services[service] ?? {}]);
     const task = taskOf(owner, state, now - created, now - age);
-    const attachments = address
-      ? [{ Network: { ID: network, Spec: { Name: network } }, Addresses: [`${address}/24`] }]
-      : [];
+    const Network = { ID: network, Spec: { Name: network } };
+    const attachments = address ? [{ Network, Addresses: [`${address}/24`] } as unknown as NetworkAttachment] : [];
+
     return {
       ...task,
       ID,
