@@ -4,7 +4,7 @@ import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { editFix, replacementFix } from '../../stack/fixes/fix';
-import { undeclaredNetworkFixes } from '../../stack/fixes/misspelt-networks';
+import { findAttachingFile, undeclaredNetworkFixes } from '../../stack/fixes/misspelt-networks';
 import type { Path } from '../../stack/yaml/values';
 import { isList } from '../../stack/yaml/values';
 import type { Cause } from '../cause';
@@ -29,58 +29,78 @@ export const undeclaredObject: Cause = {
 
 type Section = 'networks' | 'volumes' | 'secrets' | 'configs';
 
+/** The file of a stack that has a reference, and its path there. */
+interface Place {
+  readonly view: StackView;
+  readonly path: Path;
+}
+
 /** The docker command notices an undeclared object only after creating half of the stack. */
 function checkReferences({ view }: FileFacts, report: Report): void {
+  const isUndeclared = (section: Section, name: string) =>
+    name !== '' && !(name in view.config[section]) && !hasUnknownPart(name);
+
   for (const [name, service] of view.services) {
-    const path: Path = ['services', name];
-    const networks = isList(view.at([...path, 'networks']));
-    for (const [index, network] of Object.keys(service.networks ?? {}).entries()) {
-      const place = [...path, 'networks', networks ? index : network];
-      if (network !== 'default') checkDeclared(view, report, 'networks', network, place);
+    for (const network of Object.keys(service.networks ?? {})) {
+      if (network === 'default' || !isUndeclared('networks', network)) continue;
+
+      const corrections = undeclaredNetworkFixes(view, name, network);
+      reportUndeclared(report, 'networks', network, locateNetwork(view, name, network), corrections);
     }
-    for (const [index, mount] of (service.volumes ?? []).entries()) {
-      const isNamed = (mount.type === 'volume' || mount.type === 'cluster') && mount.source;
-      if (!isNamed || mount.source!.startsWith('group:')) continue;
-      const long = [...path, 'volumes', index, 'source'];
-      checkDeclared(view, report, 'volumes', mount.source!, view.has(long) ? long : [...path, 'volumes', index]);
-    }
-    for (const section of ['secrets', 'configs'] as const) {
-      for (const [index, { source = '' }] of (service[section] ?? []).entries()) {
-        const long = [...path, section, index, 'source'];
-        checkDeclared(view, report, section, source, view.has(long) ? long : [...path, section, index]);
+
+    const volumes = (service.volumes ?? []).filter(isOfVolume);
+    for (const section of ['volumes', 'secrets', 'configs'] as const) {
+      for (const item of section === 'volumes' ? volumes : (service[section] ?? [])) {
+        const { source = '' } = item;
+        if (!isUndeclared(section, source)) continue;
+
+        const place = locateSource(view.itemOf(name, section, item));
+        reportUndeclared(
+          report,
+          section,
+          source,
+          place,
+          respellFixes(place, source, Object.keys(view.config[section])),
+        );
       }
     }
   }
 }
 
-function checkDeclared(view: StackView, report: Report, section: Section, name: string, path: Path): void {
-  const declared = view.config[section];
-  if (name in declared || name === '' || hasUnknownPart(name)) return;
-  const value = view.at(path) ?? '';
-  const text = typeof value === 'object' ? '' : String(value);
+const isOfVolume = ({ type, source = '' }: { readonly type?: string; readonly source?: string }): boolean =>
+  (type === 'volume' || type === 'cluster') && !source.startsWith('group:');
 
+function locateNetwork(stack: StackView, service: string, network: string): Place {
+  const view = findAttachingFile(stack, service, network);
+  const path = ['services', service, 'networks'];
+  const written = view.at(path);
+  return { view, path: [...path, isList(written) ? written.indexOf(network) : network] };
+}
+
+function locateSource({ view, path }: Place): Place {
+  const long = [...path, 'source'];
+  return { view, path: view.has(long) ? long : path };
+}
+
+function reportUndeclared(report: Report, section: Section, name: string, place: Place, corrections: Fix[]): void {
+  const { view, path } = place;
   const isExternal = section === 'secrets' || section === 'configs';
   const title = isExternal ? say('Declare "{0}" as external', name) : say('Declare "{0}"', name);
   const declare = editFix(view.sourceOf(path), title, (yaml) =>
     yaml.set([section, name], isExternal ? { external: true } : null),
   );
-  const corrections =
-    section === 'networks'
-      ? undeclaredNetworkFixes(view, String(path[1]), name)
-      : respellFixes(view, section, name, path);
-  const fixes = [...corrections, declare];
 
-  const at = text.indexOf(name);
-  const part = at < 0 ? undefined : { offset: at, length: name.length };
-  report.add(view, path, 'failure', messageOf(section, name), { part, fixes, key: part === undefined });
+  const value = view.at(path);
+  const offset = typeof value === 'string' ? value.indexOf(name) : -1;
+  const part = offset < 0 ? undefined : { offset, length: name.length };
+  report.add(view, path, 'failure', messageOf(section, name), { part, fixes: [...corrections, declare], key: !part });
 }
 
-function respellFixes(view: StackView, section: Section, name: string, path: Path): Fix[] {
-  const meant = closestSpelling(name, Object.keys(view.config[section]));
-  const text = String(view.at(path));
-  if (!meant || !text.includes(name)) return [];
+function respellFixes({ view, path }: Place, name: string, declared: readonly string[]): Fix[] {
+  const meant = closestSpelling(name, declared);
+  if (!meant) return [];
 
-  return [replacementFix(view, path, say('Change to "{0}"', meant), text.replace(name, meant))];
+  return [replacementFix(view, path, say('Change to "{0}"', meant), String(view.at(path)).replace(name, meant))];
 }
 
 function messageOf(section: Section, name: string) {

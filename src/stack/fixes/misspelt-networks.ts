@@ -14,8 +14,13 @@ export const isDeclaredNetwork = (view: StackView, network: string): boolean =>
 const countMembers = (view: StackView, network: string): number =>
   view.services.filter(([, service]) => view.networksOf(service).includes(network)).length;
 
+/** Returns the last file of a stack that puts a service on a network. */
+export const findAttachingFile = (stack: StackView, service: string, network: string): StackView =>
+  stack.layers.findLast(({ config }) => network in (config.services[service]?.networks ?? {})) ?? stack;
+
 /** Changes a network in a service's list or mapping. */
-function respellAttachment(view: StackView, service: string, from: string, to: string, title: Message): Fix {
+function respellAttachment(stack: StackView, service: string, from: string, to: string, title: Message): Fix {
+  const view = findAttachingFile(stack, service, from);
   const networks = ['services', service, 'networks'];
   const entry = [...networks, from];
   if (view.has(entry))
