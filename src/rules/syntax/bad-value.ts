@@ -45,7 +45,7 @@ function checkValues({ view }: FileFacts, report: Report): void {
 /** A variable may complete a size or a number. The quotes of a command and the colons of a mount are the file's own. */
 function dependsOnVariable({ file, path }: LoadProblem): boolean {
   const [, , key] = path;
-  if (key === 'command' || key === 'entrypoint' || (key === 'volumes' && path.length === 4)) return false;
+  if (key === 'command' || key === 'entrypoint' || key === 'volumes') return false;
 
   const value = valueAt(file.value, path);
   return typeof value === 'string' && hasUnknownPart(value);

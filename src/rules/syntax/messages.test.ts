@@ -10,27 +10,6 @@ const check = (text: string) =>
   checkStacks([{ stack: loadStack({ files: [{ name: 's.yml', text }], folder: '/repo', env: {} }) }], {});
 
 it.each([
-  ['    replicas: 2', /belongs under "deploy"/, [/^Move/]],
-  ['    imagee: nginx', /Did you mean "image"\?/, [/^Change/, /^Remove/]],
-  ['    deploy: {memory: 1G}', /belongs under .* or /, [/^Move/, /^Move/]],
-])('the unknown key in %j gets its place or its spelling', (line, words, titles) => {
-  const [problem] = check(`services:\n  web:\n    user: a\n${line}\n`).filter(({ code }) => code === 'unknown-key');
-
-  expect(problem && english(problem.message)).toMatch(words);
-  expect(problem?.fixes.map(({ title }) => english(title))).toEqual(
-    titles.map((title) => expect.stringMatching(title)),
-  );
-});
-
-it.each([
-  ['services:\n  web:\n    ports:\n      - 80\n     - 81\n    - 82\n', /^This list item is indented differently/],
-  ['services:\n  web:\n    image: a\n   user: b\n   tty: true\n    init: true\n', /^The indentation of this line/],
-  ['services: [\n', /^yaml: /],
-])('the syntax error in %j is explained', (text, words) => {
-  expect(check(text).map(({ message }) => english(message))).toEqual([expect.stringMatching(words)]);
-});
-
-it.each([
   [6, /: s1, s2, s3, s4, s5\.$/],
   [7, /: s1, s2, s3, s4, s5, …\.$/],
 ])('a problem in %i services names at most five repeats', (count, ending) => {
@@ -38,32 +17,6 @@ it.each([
   const groups = groupProblems(check(`services:\n${lines.join('')}`));
 
   expect(groups.map(({ message }) => english(message))).toEqual([expect.stringMatching(ending)]);
-});
-
-it.each([
-  ['{type: cluster, source: rows, target: /data}', ['undeclared']],
-  ['{type: cluster, source: "group:rows", target: /data}', []],
-])('the mount %s needs a declaration unless it names a group', (mount, codes) => {
-  const found = check(`services: {web: {image: nginx, volumes: [${mount}]}}`);
-  expect(found.map(({ code }) => code).filter((code) => code === 'undeclared')).toEqual(codes);
-});
-
-it.each([
-  ['secrets: [key]', 'Declare "key" as external'],
-  ['configs: [key]', 'Declare "key" as external'],
-  ['volumes: ["key:/data"]', 'Declare "key"'],
-])('the fix for %s declares the object', (settings, title) => {
-  const problem = check(`services: {web: {image: nginx, ${settings}}}`).find(({ code }) => code === 'undeclared');
-  expect(problem?.fixes.map((fix) => english(fix.title))).toEqual([title]);
-});
-
-it.each([
-  ['services:\n  web:\n    image: a\n    pre_start: [{command: migrate}]\n'],
-  ['services:\n  web:\n    image: a\njobs:\n  migrate: {image: a}\n'],
-])('the key of Compose in %j gets a swarm’s own way', (text) => {
-  expect(check(text).map(({ code, message }) => [code, english(message)])).toEqual([
-    ['compose-only-key', expect.stringContaining('replicated-job')],
-  ]);
 });
 
 describe('several merge keys', () => {

@@ -1,5 +1,8 @@
 import type { Example } from '../check/testing/example';
 import { service } from '../check/testing/example';
+import { table } from '../testing/table';
+import { missingFile } from './missing-file';
+import { inProject, web } from './testing/project';
 
 const files = {
   '/stack/gone.env': null,
@@ -30,4 +33,23 @@ export const examples: readonly Example[] = [
     marks: './empty.txt',
     fine: `${service('')}configs: {site: {file: ./full.txt}}`,
   },
+];
+
+const config = { stack: { services: { web: { env_file: undefined } }, configs: { site: { file: 'web.env' } } } };
+
+export const tables = [
+  table(
+    inProject(missingFile),
+    [
+      'an env file is missing',
+      { ...web({ image: 'nginx', env_file: 'web.env' }), files: { 'web.env': null } },
+      'harm at web.env',
+    ],
+    ['it is the second of a list', web({ env_file: ['db.env', 'web.env'] }), 'harm at web.env'],
+    ['it exists, and is empty', { files: { 'web.env': '' } }],
+    ['Git ignores it', { meantAbsent: new Set(['/repo/web.env']) }, 'note at web.env'],
+    ['a config’s file is missing', config, 'harm at web.env'],
+    ['a config’s file is empty', { ...config, files: { 'web.env': '' } }, /^failure .* is empty/],
+    ['a config’s file has contents', { ...config, files: { 'web.env': 'a' } }],
+  ),
 ];

@@ -10,7 +10,7 @@ import type { LoadProblem } from '../../stack/compose/load';
 import { forbidden } from '../../stack/compose/properties';
 import { removalFix } from '../../stack/fixes/fix';
 import { findServicesAtKey, findServicesInValue } from '../../stack/fixes/misplaced-services';
-import { knownEntries, versionWith } from '../../stack/schema/lookup';
+import { versionWith } from '../../stack/schema/lookup';
 import type { Path } from '../../stack/yaml/values';
 import type { Report } from '../check/report';
 
@@ -79,7 +79,7 @@ const sortExtraKeys = memoizeByObject((view: StackView) =>
 function findReason(parent: Path, entry: string): ExtraKey['reason'] {
   if (versionWith(parent, entry)) return 'newer';
   if (isComposeOnlyEntry(parent, entry)) return 'of Compose';
-  return parent.length === 1 && knownEntries('3.13', parent).length === 0 ? 'invalid name' : 'unknown';
+  return parent.length === 1 ? 'invalid name' : 'unknown';
 }
 
 /**

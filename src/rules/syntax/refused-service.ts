@@ -100,8 +100,7 @@ function valueIn(value: YamlValue | undefined, message: string, path: Path): { t
 }
 
 function findRefusal(view: StackView, name: string, service: ComposeService, engine: ProfileName): Refusal | undefined {
-  const refers = service.secrets ?? service.configs ?? service.credential_spec;
-  const plain = refers ? { ...service, secrets: undefined, configs: undefined, credential_spec: undefined } : service;
+  const plain = service.credential_spec ? { ...service, credential_spec: undefined } : service;
   // Avoids copying the stack's configuration for most services, since a copy takes as long as the check.
   const config = plain === view.config.services[name] ? view.config : { ...view.config, services: { [name]: plain } };
   let spec: ReturnType<typeof convertService>;

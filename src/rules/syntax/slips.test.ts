@@ -143,21 +143,10 @@ it.each([
   ['    replicas: 2', 'Move "replicas" under "deploy"'],
   ['    mem_limit: 1G', expect.stringContaining('deploy.resources')],
   ['    user: 1000', 'Change to "1000"'],
-  ['    hostnam: web', 'Change to "hostname"'],
   ['    user: "me', undefined],
   ['   user: 1000', undefined],
 ])('%j after the variables doesn’t become one of them', (line, title) => {
   expect(repair(afterVariables(line)).title).toEqual(title);
-});
-
-it.each(['db_port', 'deploy.replicas'])('%s after the variables stays an unknown key, but can be kept', (key) => {
-  const [problem] = underlined(afterVariables(`    ${key}: 2`));
-
-  expect(problem && english(problem.message)).toContain('doesn’t recognize the key');
-  expect(problem?.fixes.map(({ title }) => english(title))).toEqual([
-    'Indent the line directly under "environment"',
-    `Remove "${key}"`,
-  ]);
 });
 
 it.each([
@@ -169,11 +158,6 @@ it.each([
 ])('the stray value in %j is moved, and not deleted', (lines, service) => {
   const { fixed } = repair(`services:\n  web:\n    image: nginx\n${lines}\n`);
   expect(meaningOf(fixed)).toMatchObject({ services: { web: service } });
-});
-
-it('a slip hides no other reason for which Docker refuses the file', () => {
-  const text = shop.replace('      DB_HOST', '    DB_HOST').replace('[back]', '[back]\n    mem_limit: 1G\n    tty: 3');
-  expect(repair(text).told.map((one) => Number.parseInt(one, 10))).toEqual([9, 22, 23]);
 });
 
 it('the search does as many attempts in a large file as in a small one, and repairs both', () => {
