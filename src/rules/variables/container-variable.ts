@@ -41,7 +41,6 @@ function reportForContainer(view: StackView, report: Report, path: Path, name: s
   const uses = verbatim ? variablesIn(verbatim.text).filter((use) => use.name === name) : [];
   const edits = uses.map(({ start }) => ({ start: verbatim!.start + start, end: verbatim!.start + start, text: '$' }));
   const range = uses[0] && { start: verbatim!.start + uses[0].start, end: verbatim!.start + uses[0].end };
-  const fixes =
-    hasShell && edits.length > 0 ? [textFix(view.sourceOf(path), path, say('Double the dollar sign'), edits)] : [];
+  const fixes = hasShell ? [textFix(view.sourceOf(path), path, say('Double the dollar sign'), edits)] : [];
   report.add(view, path, 'warning', message, { range, fixes });
 }

@@ -36,8 +36,8 @@ function checkQuotes({ view, names }: FileFacts, report: Report, path: Path): vo
   const items = view.at(path);
   if (!isList(items)) return;
   for (const [index, item] of items.entries()) {
-    const [, key, , value] = (typeof item === 'string' && /^([^=\s]+)=(["'])(.*)\2$/s.exec(item)) || [];
-    if (key === undefined || value === undefined) continue;
+    const [, key, , value = ''] = (typeof item === 'string' && /^([^=\s]+)=(["'])(.*)\2$/s.exec(item)) || [];
+    if (key === undefined) continue;
     const place = [...path, index];
     const message = say(
       'The quotes become a part of the value of "{0}". Remove them, or put them around the whole item.',
@@ -56,7 +56,7 @@ function checkEnvFile({ view, names }: FileFacts, report: Report, { path, name: 
   const { environment = {} } = view.config.services[String(path[1])]!;
   const quoted = variables.filter(
     // Skip a quoted value that the service's own `environment` overrides.
-    ([key, value]) => /^(["']).*\1$/.test(value ?? '') && value!.length > 1 && (environment[key] ?? value) === value,
+    ([key, value]) => /^(["']).*\1$/.test(value ?? '') && (environment[key] ?? value) === value,
   );
   if (quoted.length === 0) return;
   const addresses = quoted.filter(([, value = '']) => isAddress(value.slice(1, -1), names));

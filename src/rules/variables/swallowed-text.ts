@@ -37,9 +37,7 @@ function checkSwallowed({ view }: FileFacts, report: Report): void {
       );
       const hasClosingBrace = closedDefault.test(text.slice(start + 1 + name.length));
       const edits = range ? [{ ...range, text: `\${${name}${hasClosingBrace ? '' : '}'}${swallowed}` }] : [];
-      const fixes = range
-        ? [markSafe(textFix(view.sourceOf(path), path, say('Put braces around the name'), edits))]
-        : [];
+      const fixes = [markSafe(textFix(view.sourceOf(path), path, say('Put braces around the name'), edits))];
       report.add(view, path, 'warning', message, { range, fixes });
     }
   }
