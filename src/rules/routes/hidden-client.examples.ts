@@ -1,5 +1,9 @@
 import type { Example } from '../check/testing/example';
 import { services } from '../check/testing/example';
+import { inProject, web } from '../syntax/testing/project';
+import { table } from '../testing/table';
+import { hiddenClient } from './hidden-client';
+import { routedWith, swarmProvider, withFlags, withLabels, withProxy } from './testing/traefik';
 
 const behindTraefik = (labels: string, more = '') =>
   services(
@@ -32,4 +36,37 @@ const files = {
 export const examples: readonly Example[] = [
   { bad: published('"80:80"'), marks: allowList, fine: published('{target: 80, published: 80, mode: host}') },
   { files, bad: withNginx('tasks'), marks: 'ports', fine: withNginx('vip') },
+];
+
+const nginx = (text: string) => ({ files: { 'site.conf': text } });
+const hostPort = { ports: [{ target: 80, published: 80, mode: 'host' }] };
+
+export const tables = [
+  table(
+    inProject(hiddenClient),
+    [
+      'Traefik has an allow list behind the routing mesh',
+      routedWith([allowList], { ports: ['80:80'] }),
+      'warning at traefik.http',
+    ],
+    ['its port is in host mode', withProxy(hostPort)],
+    [
+      'the PROXY protocol brings the client’s address',
+      withFlags(swarmProvider, '--entrypoints.web.proxyprotocol.insecure'),
+    ],
+    ['a forwarded header does', withLabels(allowList, 'traefik.http.middlewares.a.ipallowlist.ipstrategy.depth=1')],
+  ),
+  table(
+    inProject(hiddenClient),
+    [
+      'nginx has an allow list behind the routing mesh',
+      {
+        ...web({ image: 'nginx', ports: ['80:80'], volumes: ['./site.conf:/etc/nginx/nginx.conf'] }),
+        ...nginx('allow 192.0.2.1;'),
+      },
+      'warning at ports',
+    ],
+    ['its port is in host mode', web(hostPort)],
+    ['a header brings the client’s address', nginx('allow 192.0.2.1; real_ip_header X-Forwarded-For;')],
+  ),
 ];

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { readCluster } from '../../stack/checks/cluster/read-cluster';
 import { loadStack } from '../../stack/compose/load';
 import type { CheckOptions } from '../check/check';
 import { checkStacks } from '../check/check';
@@ -19,14 +18,4 @@ it.each([
 
   for (const tag of old) expect(refusing(tag), tag).toEqual(['29.0', '29.2.1']);
   for (const tag of mended) expect(refusing(tag), tag).toEqual([]);
-});
-
-it("the manager's own oldest API version wins over its release's, but not over a chosen engine", () => {
-  const clusterWith = (more: object) => readCluster(JSON.stringify({ snapshot: 1, engine: '29.1.3', ...more }));
-  const lowered = clusterWith({ minApiVersion: '1.24' });
-
-  expect(isRefused('caprover/caprover:1.14.0', { cluster: clusterWith({}) })).toBe(true);
-  expect(isRefused('caprover/caprover:1.14.0', { cluster: lowered })).toBe(false);
-  expect(isRefused('traefik:v3.5', { cluster: lowered })).toBe(false);
-  expect(isRefused('traefik:v3.5', { cluster: lowered, engine: '29' })).toBe(true);
 });

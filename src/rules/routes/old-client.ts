@@ -116,7 +116,7 @@ function fixedVersion(service: ComposeService): string | undefined {
 /** Returns true if a tag is older than a version. A part that the tag omits counts as the newest. */
 function isBefore(tag: readonly (string | undefined)[], version: Version): boolean {
   for (const [index, wanted] of version.entries()) {
-    const part = tag[index] === undefined ? Number.POSITIVE_INFINITY : Number(tag[index]);
+    const part = Number(tag[index] ?? Number.POSITIVE_INFINITY);
     if (part !== wanted) return part < wanted;
   }
   return false;

@@ -56,9 +56,9 @@ export function listVisits({ answers }: Site): SiteVisit[] {
   const wasOpen = opened >= 0 && !answers.slice(0, opened).includes(403);
   const isChoked = answers.filter((status) => status === 429).length > maxLimitedShare * answers.length;
 
-  return answers.map((status, at) => {
+  return answers.map((status) => {
     const isLimited = status === 429;
-    const isLockout = isLimited ? isChoked : status === 403 && wasOpen && at > opened;
+    const isLockout = isLimited ? isChoked : status === 403 && wasOpen;
     return {
       status,
       isLimited,

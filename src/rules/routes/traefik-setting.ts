@@ -119,8 +119,6 @@ function checkIgnoredLabels(report: Report, labels: readonly Pair[]): void {
 
     const words = pair.key.split('.');
     const [first = '', second = ''] = words;
-    if (second === '') continue;
-
     const isOfTraefik = first === 'traefik';
     // A prefix such as `traefik2` or `xtraefik` is no slip.
     if (!isOfTraefik && first.includes('traefik')) continue;
