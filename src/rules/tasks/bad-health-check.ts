@@ -36,21 +36,19 @@ function checkFile(view: StackView, report: Report): void {
   for (const [name, { healthcheck }] of view.services) {
     const path: Path = ['services', name, 'healthcheck', 'test'];
     const test = healthcheck?.test ?? [];
-    // A test written as a string becomes a valid CMD-SHELL list, so only written lists are checked.
-    if (healthcheck?.disable || test.length === 0 || !Array.isArray(view.at(path))) continue;
+    if (healthcheck?.disable || test.length === 0) continue;
+
     const [kind = '', ...words] = test;
     if (kind === 'CMD') checkWords(view, report, path, words);
     else if (kind === 'CMD-SHELL') checkShell(view, report, path, words);
     else if (kind !== 'NONE' && !hasUnknownPart(kind)) {
-      const first = [...path, 0];
       const missing = test.length === 1 ? 'CMD-SHELL' : 'CMD';
       const message = say(
         'The health check never runs, and tasks stay "starting". Start its "test" list with CMD, CMD-SHELL or NONE.',
       );
-      const list = first.slice(0, -1);
-      const written = toItems(valueAt(view.sourceOf(list).raw, list));
-      const fixes = [markSafe(replacementFix(view, list, say('Add {0}', missing), [missing, ...written]))];
-      report.add(view, first, 'failure', message, { fixes });
+      const written = toItems(valueAt(view.sourceOf(path).raw, path));
+      const fixes = [markSafe(replacementFix(view, path, say('Add {0}', missing), [missing, ...written]))];
+      report.add(view, [...path, 0], 'failure', message, { fixes });
     }
   }
 }

@@ -27,7 +27,7 @@ export interface Failures {
   readonly evidence: readonly Message[];
 }
 
-const knownFailures = memoizeByObject((_: ServiceView) => new Map<FailedOutcome, Failures | undefined>());
+const knownFailures = memoizeByObject((_: ServiceView) => new Map<FailedOutcome, Failures>());
 
 /** Returns the failures of a service's slots whose last task ended in the way that `end` names. */
 export function failuresByEnd(end: FailedOutcome, view: ServiceView): Failures | undefined {
@@ -40,15 +40,14 @@ export function failuresByEnd(end: FailedOutcome, view: ServiceView): Failures |
   return known.get(end);
 }
 
-function summarizeFailures(end: FailedOutcome, failing: readonly Slot[], view: ServiceView): Failures | undefined {
+function summarizeFailures(end: FailedOutcome, failing: readonly Slot[], view: ServiceView): Failures {
   const { service, history, swarm } = view;
   const age = (task: Task) => timeInState(task, swarm);
   const all = failing.flatMap(({ failures }) =>
     failures.filter((task) => task.Status.State === failures[0]!.Status.State),
   );
   const alike = all.filter((task) => history.runOf(task).outcome === end).sort((a, b) => age(a) - age(b));
-  const last = alike.find((task) => !isDown(byID(swarm.nodes, task.NodeID))) ?? alike[0];
-  if (!last) return undefined;
+  const last = alike.find((task) => !isDown(byID(swarm.nodes, task.NodeID))) ?? alike[0]!;
   const isGivenUp = failing.some(({ current }) => current.DesiredState === 'shutdown');
   const isSure =
     isGivenUp || all.length > failing.length || last.Status.State === 'rejected' || restartDelayOf(last) > 10 * minute;

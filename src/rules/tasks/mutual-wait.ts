@@ -84,19 +84,16 @@ function checkHealth({ view, names }: FileFacts, report: Report): void {
 
 /** Returns the shortest chain of dependencies from a service back to itself, or undefined if there is none. */
 function cycleFrom(name: string, needs: ReadonlyMap<string, readonly Dependency[]>): Dependency[] | undefined {
-  const chains: Dependency[][] = (needs.get(name) ?? []).map((need) => [need]);
-  const seen = new Set<string>();
-  for (const way of chains) {
-    const { target } = way.at(-1)!;
-    if (target === name) return way;
-    if (seen.has(target)) continue;
-    seen.add(target);
-    chains.push(...(needs.get(target) ?? []).map((need) => [...way, need]));
+  const chains = new Map<string, Dependency[]>([[name, []]]);
+  for (const [reached, chain] of chains) {
+    for (const need of needs.get(reached) ?? []) {
+      if (need.target === name) return [...chain, need];
+      if (!chains.has(need.target)) chains.set(need.target, [...chain, need]);
+    }
   }
   return undefined;
 }
 
-/** Matches a log line about a host that a program can't reach. */
 /** True if a line tells of a server that a program fails to find or to reach, or waits for. */
 const namesMissingServer = (line: string): boolean =>
   unresolvedName.text.test(line) || /resolv|lookup|connect|reach|wait/i.test(line);

@@ -1,7 +1,7 @@
 import type { Task } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { isLabelledOneShot, isServer, oneShotLabel, restartsAfterSuccess } from '../../observation/ends';
+import { isLabelledOneShot, isServer, oneShotLabel } from '../../observation/ends';
 import { hasPassedChecks, outlivedHealthCheck } from '../../observation/history/outcome';
 import { localhostAdvice } from '../../observation/localhost';
 import type { Observation } from '../../observation/observation';
@@ -116,13 +116,13 @@ function suspectProgram({ ID, Spec }: Task, { swarm }: ServiceView): Message[] {
 
 /**
  * Finds a server that exited with 0 when it was stopped as unhealthy. With the restart condition `on-failure`, the
- * swarm never restarts it.
+ * swarm never restarts it, so its slot has no failures.
  */
 function stoppedForGood({ service, history, slots, swarm }: ServiceView) {
   if (isJob(service) || isLabelledOneShot(service)) return undefined;
 
   const ends = slots
-    .filter(({ current }) => current.Status.State === 'complete' && !restartsAfterSuccess(current))
+    .filter(({ current }) => current.Status.State === 'complete')
     .map(({ current }) => history.runOf(current));
   const failed = ends.find(({ outcome }) => outcome === 'unhealthy');
   const run =

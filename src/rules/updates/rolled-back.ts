@@ -6,8 +6,8 @@ import { hasSpec } from '../../observation/slots';
 import { verbatim } from '../../observation/swarm-problem';
 import type { Cause } from '../cause';
 import type { Symptom } from '../in-swarm';
-import { whyEnded } from '../tasks/end-evidence';
 import { healthCheckFix } from '../tasks/unhealthy';
+import { whyEnded } from './why-ended';
 
 export const rolledBack: Cause = {
   code: 'rolled-back',

@@ -13,9 +13,9 @@ import type { Cause } from '../cause';
 import type { Symptom } from '../in-swarm';
 import type { ChangeFacts } from '../on-copy';
 import { effectOf, realSwarmOf, startingServices } from '../on-copy';
-import { limitEvidence, whyEnded } from '../tasks/end-evidence';
 import type { UpdateAdvice } from './rollback-advice';
 import { rollBack } from './rollback-advice';
+import { limitEvidence, whyEnded } from './why-ended';
 
 export const updatePaused: Cause = {
   code: 'update-paused',
