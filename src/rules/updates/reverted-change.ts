@@ -91,8 +91,7 @@ function findHotfixes({ edits = [], givenCluster = {}, stack = '', loaded }: Cha
     const key = shortName(stack, name);
     const wanted =
       loaded && foreign.includes(name) && loaded.config.services[key] && specInFiles(key, { loaded, stack });
-    const recorded = sources.flatMap((specs) => specs.get(name) ?? []);
-    if (!wanted || recorded.length === 0) return [];
+    if (!wanted) return [];
 
     const stored = running.get(name);
     if (!stored) {
@@ -101,6 +100,7 @@ function findHotfixes({ edits = [], givenCluster = {}, stack = '', loaded }: Cha
     }
 
     const listChanges = (spec: ServiceSpec) => changedFields(stored, spec, loaded.config, stack, new Map(), true);
+    const recorded = sources.flatMap((specs) => specs.get(name) ?? []);
     const toRecords = recorded.map((spec) =>
       listChanges(imageOf(wanted.TaskTemplate).includes('@') ? spec : withoutPin(spec)),
     );
@@ -126,12 +126,13 @@ function guessHotfixes({ edits = [], givenCluster, stack = '', loaded, showValue
   const files = { stack, loaded, showValues };
   const { cluster } = withFileValues(givenCluster, files);
   const running = new Map(cluster.services?.map((service) => [service.Spec.Name, service]));
-  const changed = edits.filter(({ service, fields }) => fields.length > 0 && running.has(service));
-  const earlier = changed.length > 0 ? differencesBeforeLatestUpdate(cluster, files) : undefined;
+  const changed = edits.filter(({ fields }) => fields.length > 0);
+  const earlier = changed.length > 0 && differencesBeforeLatestUpdate(cluster, files);
+  if (!earlier) return [];
 
   return changed.flatMap(({ service: name, fields }): Problem[] => {
     const service = running.get(name);
-    if (!service || !earlier) return [];
+    if (!service) return [];
 
     const differedBefore = (field: FieldChange) => earlier.get(name)?.some((other) => isSameEdit(field, other));
     const image = fields.filter(({ path }) => path[0] === 'image' && hasImageByHand(service));

@@ -109,6 +109,6 @@ function listStorage({ TaskTemplate }: ServiceSpec): string[] {
   return storedDataOf(TaskTemplate.ContainerSpec).flatMap(({ mount }) => {
     const { device, o = '' } = mount.VolumeOptions?.DriverConfig?.Options ?? {};
     const server = o.split(',').find((option) => option.startsWith('addr='));
-    return device && device !== 'tmpfs' ? [device, server].filter(Boolean).join(' ') : mount.Source || [];
+    return device ? [device, server].filter(Boolean).join(' ') : mount.Source || [];
   });
 }

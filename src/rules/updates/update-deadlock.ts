@@ -63,7 +63,7 @@ function checkStartFirst(
   if (replicas === 0 || !demand) return;
   if (cluster?.nodes) {
     const room = capacityFor(demand, cluster.nodes).reduce((sum, { tasks }) => sum + tasks, 0);
-    if (room > replicas || room < replicas) return;
+    if (room !== replicas) return;
     const message = say(
       'Updates of "{0}" never finish: its tasks ({1}) fill the swarm, so no node has room for the first new task.',
       name,
