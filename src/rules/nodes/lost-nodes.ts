@@ -4,6 +4,7 @@ import { say } from '../../formats/message';
 import { lostLabels, successorOf } from '../../observation/nodes';
 import type { Observation } from '../../observation/observation';
 import { addressesOf, byID, isDown, tasksByNode } from '../../observation/observation';
+import { isUnreachable } from '../../observation/quorum';
 import { aboutNode, hostnameOf, shortList, verbatim } from '../../observation/swarm-problem';
 import type { Sign } from '../in-swarm';
 
@@ -21,7 +22,7 @@ export interface LostNode {
 
 export const findLostManagers = (swarm: Observation): LostNode[] =>
   (swarm.nodes ?? [])
-    .filter((node) => node.ManagerStatus && (isDown(node) || node.ManagerStatus.Reachability === 'unreachable'))
+    .filter((node) => node.ManagerStatus && (isDown(node) || isUnreachable(node)))
     .map((node) => examineNode(node, swarm));
 
 export const findLostWorkers = (swarm: Observation): LostNode[] =>

@@ -1,5 +1,6 @@
 import { english, say } from '../../formats/message';
 import type { Observation } from '../../observation/observation';
+import { isUnreachable, quorumOf } from '../../observation/quorum';
 import { hostnameOf, shortList, theSwarm, verbatim } from '../../observation/swarm-problem';
 import type { Cause } from '../cause';
 import type { Sign } from '../in-swarm';
@@ -26,15 +27,14 @@ export const quorumLost: Cause = {
 function findLostQuorum({ self, nodes, services, unread = [] }: Observation): Sign[] {
   const failed = [{ why: verbatim(self?.Error ?? ''), isTimeout: false }, ...unread];
   const errors = failed.map(({ why, isTimeout }) => ({ text: english(why), isTimeout }));
-  const managers = (nodes ?? []).filter(({ ManagerStatus }) => ManagerStatus);
-  const gone = managers.filter(({ ManagerStatus }) => ManagerStatus?.Reachability === 'unreachable');
+  const gone = nodes?.filter(isUnreachable) ?? [];
   // After losing its quorum, a manager answers for some seconds, then times out, and only then reports no leader.
   const refusal = errors.find(({ text }) => text.includes('does not have a leader'))?.text;
   const timeout =
     nodes || services
       ? undefined
       : errors.find(({ text, isTimeout }) => isTimeout || /deadline ?exceeded/i.test(text))?.text;
-  const isSure = refusal !== undefined || (gone.length > 0 && 2 * gone.length >= managers.length);
+  const isSure = refusal !== undefined || (gone.length > 0 && quorumOf(nodes ?? []).spare < 0);
   if (!isSure && !timeout) return [];
   const others = (self?.RemoteManagers ?? []).filter(({ NodeID }) => NodeID !== self?.NodeID).map(({ Addr }) => Addr);
   const said = refusal ?? timeout;
