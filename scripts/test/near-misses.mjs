@@ -73,7 +73,7 @@ async function loadRows() {
 }
 
 /** Ends a loop that a condition would have left. */
-const maxTurns = 1_000_000;
+const maxTurns = 10_000;
 let current = {};
 
 globalThis.decide = (id, value) => {

@@ -65,6 +65,20 @@ export interface LabDelayingContainer {
   readonly isPassed: boolean;
 }
 
+/** Names the objects at which a hop takes place. */
+export interface HopPlace {
+  readonly node?: string;
+  /** A published port, such as `80/tcp`. */
+  readonly port?: string;
+  readonly network?: string;
+  readonly container?: string;
+  /** The address of a container, or a virtual IP. */
+  readonly address?: string;
+}
+
+/** A step of a request. It is only a text if it stays at the place of the step before. */
+export type HttpHop = string | (HopPlace & { readonly text: string });
+
 export interface LabHttpResponse {
   /** The request's outcome. `unresolved` means that the host name has no address. */
   readonly outcome: 'answer' | 'refused' | 'unreachable' | 'unresolved';
@@ -80,6 +94,8 @@ export interface LabHttpResponse {
   readonly dns?: readonly DnsHop[];
   /** The network hops of the request and its response, up to the point where packets were lost. */
   readonly hops: readonly string[];
+  /** The place of each hop. */
+  readonly places?: readonly HopPlace[];
   /** The causes of problems on the request's path, including those behind proxies. */
   readonly troubles?: readonly Trouble[];
   /** The response of a program that doesn't speak HTTP. */

@@ -1,3 +1,4 @@
+import { english } from '../formats/message';
 import { stops } from '../problems/judgement';
 import { withImageRecords } from '../simulation/daemon/images/images-text';
 import { completeProject } from '../trials/analysis/complete';
@@ -65,6 +66,7 @@ export async function chaos(args: readonly string[]): Promise<number> {
     const report = await outside.hiddenIn(whole, shown);
     const judgements = judgeChaos(report);
     const text = reportText(reportOfChaos(report, judgements), paletteOf());
-    return { report, text, status: Number(judgements.some(stops)) };
+    const guessed = report.guessed.map(({ message }) => english(message));
+    return { report: { ...report, guessed }, text, status: Number(judgements.some(stops)) };
   });
 }

@@ -1,3 +1,4 @@
+import type { HttpHop } from '../api';
 import type { HttpReply } from '../simulation/daemon/guest';
 import type { Backend, ProxyVisit } from '../simulation/daemon/proxy-routes';
 import { recordCall } from '../simulation/daemon/proxy-routes';
@@ -29,7 +30,7 @@ export function forwardToUpstreams<Server extends Place>(
 ): HttpReply {
   if (visit) visit.end = 'no server';
 
-  const hops: string[] = [];
+  const hops: HttpHop[] = [];
   for (const place of places) {
     const { address, port, host } = place;
     hops.push(`${proxy} on ${process.hostname}: passes it on to ${host} at ${address}`);

@@ -1,13 +1,17 @@
 import { globSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { causes } from './list';
 import type { Table } from './testing/table';
 import { isAsWanted } from './testing/table';
 
 const files = globSync('*/*.examples.ts', { cwd: import.meta.dirname }).sort();
 
+const withTables = new Set<string>();
+
 for (const file of files) {
   const { tables = [] }: { tables?: readonly Table[] } = await import(path.join(import.meta.dirname, file));
+  if (tables.length > 0) withTables.add(path.basename(file, '.examples.ts'));
 
   for (const cases of tables) {
     const [fault] = cases;
@@ -25,3 +29,9 @@ for (const file of files) {
     });
   }
 }
+
+it('each cause that has a rule has a table', () => {
+  const rules = ['inFiles', 'inRefusedFiles', 'onCopy', 'inSwarm', 'inReport', 'inTasks', 'inProbe', 'test'] as const;
+  const lacking = causes.filter((cause) => rules.some((rule) => cause[rule]) && !withTables.has(cause.code));
+  expect(lacking.map(({ code }) => code)).toEqual([]);
+});

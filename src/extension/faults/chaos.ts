@@ -117,6 +117,8 @@ async function run(
     networks: networks.values(),
     secrets: await app.client.secrets.list(),
     configs: await app.client.configs.list(),
+    // Only its tasks show that a real service runs with the secrets and files that a copy has to invent.
+    tasks: app.real === undefined ? undefined : await app.client.tasks.list({ service: services.map(({ ID }) => ID) }),
   };
   const profile = await profileOf(app.client);
   const state = app.real === undefined ? await app.client.lab.state() : undefined;

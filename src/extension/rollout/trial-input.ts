@@ -34,7 +34,7 @@ export async function trialInputOf(
   const [secrets, configs, tasks, images] = await Promise.all([
     uses('Secrets') ? app.client.secrets.list() : [],
     uses('Configs') ? app.client.configs.list() : [],
-    app.client.tasks.list(alone ? { service: services.map(({ ID }) => ID) } : {}),
+    app.real === undefined ? undefined : app.client.tasks.list(alone ? { service: services.map(({ ID }) => ID) } : {}),
     app.real === undefined ? [] : readManagerImages(app.client, [service]),
   ]);
   return {

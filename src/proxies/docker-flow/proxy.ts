@@ -1,3 +1,4 @@
+import type { HttpHop } from '../../api';
 import { arrayOrEmpty, tryParseJson } from '../../formats/json';
 import { inVariable } from '../../formats/place';
 import type { Neighbours } from '../../simulation/daemon/containers/network/neighbours';
@@ -166,7 +167,7 @@ export class FlowProxy implements Server {
     }
 
     const server = { host: outboundHostname, port: service.port };
-    const hops: string[] = [];
+    const hops: HttpHop[] = [];
     for (let attempt = 0; attempt <= retries; attempt++) {
       const [address] = hostAddresses(this.process, outboundHostname);
       if (address === undefined) {

@@ -1,3 +1,4 @@
+import type { HttpHop } from '../../api';
 import type { HttpReply } from '../../simulation/daemon/guest';
 import { askedHost } from '../../simulation/daemon/guests/site';
 import type { ProxyVisit } from '../../simulation/daemon/proxy-routes';
@@ -38,7 +39,7 @@ export interface Question {
   uri: string;
   args: string;
   readonly variables: Map<string, string>;
-  readonly hops: string[];
+  readonly hops: HttpHop[];
 }
 
 /** Returns a directive's arguments from the innermost block that has it. */

@@ -1,3 +1,4 @@
+import type { HttpHop } from '../../api';
 import type { HttpReply } from '../../simulation/daemon/guest';
 import { askedHost } from '../../simulation/daemon/guests/site';
 import type { HttpRequest, Process } from '../../simulation/unix';
@@ -14,7 +15,7 @@ import { hasTraefikOption, isTraefikOptionOn } from './setup';
 export interface Way {
   readonly entryPoint: string;
   readonly protocol: string;
-  readonly hops: string[];
+  readonly hops: HttpHop[];
   router?: string;
   service?: string;
   url?: string;

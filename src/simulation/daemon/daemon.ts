@@ -462,17 +462,18 @@ export class Daemon implements WireNode {
   published(protocol: 'tcp' | 'udp', port: number, stays?: BackendAffinity) {
     if (!this.#powered) return undefined;
     const own = this.containers.ports.find(protocol, port);
+    const hops = [{ text: `${this.hostname}:${port}`, node: this.hostname }];
     if (own) {
       const { gatewayEndpoint, endpoints = [] } = own.container.sandbox ?? {};
       const network = this.networks.find(gatewayEndpoint ? 'docker_gwbridge' : (endpoints[0]?.networkID ?? 'bridge'));
       const client = network?.subnets[0]?.gateway;
       const { container, target, isLocal } = own;
-      return { container, port: target, hops: [`${this.hostname}:${port}`], client, isDirect: true, isLocal };
+      return { container, port: target, hops, client, isDirect: true, isLocal };
     }
     const route = this.networks.routePort(protocol, port, stays);
     if (!route) {
       const near = protocol === 'tcp' ? this.containers.onMachine(port) : undefined;
-      return near && { container: near, port, hops: [`${this.hostname}:${port}`] };
+      return near && { container: near, port, hops };
     }
     const ingress = this.networks.list().findLast((network) => network.ingress);
     // The lookup is limited to this ingress network, since other swarms use the same addresses.

@@ -1,7 +1,7 @@
 // The interface between the daemon and its guests: the imitations of other software, such as nginx or Redis, in
 // src/imitations/guests.
 
-import type { TlsAnswer } from '../../api';
+import type { HttpHop, TlsAnswer } from '../../api';
 import type { Micros, Simulation } from '../runtime';
 import type { GuestPrograms, HttpOutcome, HttpRequest, Process, Program, Wait } from '../unix';
 import { derive } from '../unix/derive';
@@ -179,7 +179,7 @@ export interface HttpReply {
   readonly spellings?: readonly string[] | undefined;
   readonly raw?: string;
   readonly tls?: TlsAnswer | undefined;
-  readonly hops?: readonly string[];
+  readonly hops?: readonly HttpHop[];
   /** True if the real server's answer isn't known. */
   readonly isUnknown?: boolean;
   /** The part of its API that the imitation lacks for this request. The client's failure then proves nothing. */

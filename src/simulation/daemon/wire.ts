@@ -1,3 +1,4 @@
+import type { HttpHop } from '../../api';
 import { stripPrefixLength } from '../network/address';
 import type { BackendAffinity, Route } from '../network/libnetwork';
 import type { Store } from '../swarm/store';
@@ -24,7 +25,7 @@ export interface WireNode {
     | {
         readonly container: Container | undefined;
         readonly port: number;
-        readonly hops: readonly string[];
+        readonly hops: readonly HttpHop[];
         /** The source address that the container sees. */
         readonly client?: string | undefined;
         /**

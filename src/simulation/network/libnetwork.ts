@@ -8,6 +8,7 @@ import type {
   DnsRecord,
   DnsReply,
   EndpointResource,
+  HttpHop,
   NetworkResource,
   PortConfig,
   SubnetStatus,
@@ -219,7 +220,7 @@ export interface Route {
   readonly isOnOverlay?: boolean;
   /** The overlay's tunnel, unless the container is on the same node. */
   readonly tunnel?: Tunnel;
-  readonly hops: readonly string[];
+  readonly hops: readonly HttpHop[];
 }
 
 /** The network namespace of one container, with its embedded resolver. */

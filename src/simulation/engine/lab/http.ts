@@ -1,7 +1,8 @@
-import type { DnsHop, KeptConnection, LabHttpRequest, LabHttpResponse, Trouble } from '../../../api';
+import type { DnsHop, HttpHop, KeptConnection, LabHttpRequest, LabHttpResponse, Trouble } from '../../../api';
 import { databaseProtocols } from '../../../api/lab-http';
 import type { Container, HttpOutcome, HttpRequest, Target } from '../../daemon';
 import { isAddress, parseUrl } from '../../daemon';
+import { startAt } from '../../network/controller/router';
 import { collectTroubles, noteTroubles } from '../../network/troubles';
 import { getaddrinfoCandidates, resolveWithoutDns } from '../../unix/programs/dns/dns-client';
 import { isIPv6 } from '../../unix/programs/http/http-client';
@@ -134,7 +135,7 @@ function fromContainer(
     return {
       outcome: 'unresolved',
       dns,
-      hops: [`${container.name} on ${engine.name}`, `${target.host} has no address`],
+      ...listHops([startAt(container.name, engine.name), `${target.host} has no address`]),
     };
   return { ...toResponse(address, containers.http(container, address, target.port, request)), dns };
 }
@@ -168,7 +169,10 @@ function fromNode(
   const targetEngine =
     outcome.kind === 'refused' && engine.cluster.engines.find((candidate) => candidate.address === address);
   if (targetEngine) noteTroubles(() => portTroubles(targetEngine, target.port));
-  return toResponse(address, { ...outcome, hops: [from?.name ?? 'outside', ...outcome.hops] });
+  return toResponse(address, {
+    ...outcome,
+    hops: [from ? { text: from.name, node: from.name } : 'outside', ...outcome.hops],
+  });
 }
 
 function toResponse(address: string, outcome: HttpOutcome): LabHttpResponse {
@@ -177,7 +181,7 @@ function toResponse(address: string, outcome: HttpOutcome): LabHttpResponse {
     return {
       outcome: kind,
       address,
-      hops,
+      ...listHops(hops),
       ...(cause && { cause }),
       ...(broken && { broken }),
       ...(isProxied && { isProxied }),
@@ -191,7 +195,7 @@ function toResponse(address: string, outcome: HttpOutcome): LabHttpResponse {
     headers,
     body,
     address,
-    hops,
+    ...listHops(hops),
     ...(proxy && status === 200 && { engine: proxy.node }),
     ...(spellings?.length && { spellings }),
     ...(outcome.backend && { backend: outcome.backend }),
@@ -201,4 +205,9 @@ function toResponse(address: string, outcome: HttpOutcome): LabHttpResponse {
     ...(held && { held: { node: held.node, container: held.container, pid: held.pid, isPassed: held.isPassed } }),
     ...(raw !== undefined && { raw }),
   };
+}
+
+function listHops(hops: readonly HttpHop[]): Pick<LabHttpResponse, 'hops' | 'places'> {
+  const all = hops.map((hop) => (typeof hop === 'string' ? { text: hop } : hop));
+  return { hops: all.map(({ text }) => text), places: all.map(({ text: _, ...place }) => place) };
 }

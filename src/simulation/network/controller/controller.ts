@@ -30,6 +30,7 @@ import type { StoredOverlays } from './overlays';
 import { Overlays } from './overlays';
 import { nodeSubnetUsage } from './own-usage';
 import { defaultBridgeOptions, localNetwork, predefinedNames } from './predefined';
+import { startAt } from './router';
 import type { SandboxHost, StoredSandbox } from './sandbox';
 import { ContainerSandbox } from './sandbox';
 
@@ -353,8 +354,9 @@ export class Controller implements NetworkController, SandboxHost {
     const endpoint = this.endpointAt(network.id, address);
     if (!endpoint) return undefined;
     const reached = !/^(?:0|f|false)$/i.test(network.options['com.docker.network.bridge.enable_icc'] ?? '');
-    const end = reached ? `${address} on ${this.nodeName}` : 'no answer: enable_icc is false';
-    return { containerAddress: address, reached, hops: [`${from} on ${this.nodeName}`, `bridge ${network.name}`, end] };
+    const end = reached ? { text: `${address} on ${this.nodeName}`, address } : 'no answer: enable_icc is false';
+    const bridge = { text: `bridge ${network.name}`, network: network.name };
+    return { containerAddress: address, reached, hops: [startAt(from, this.nodeName), bridge, end] };
   }
 
   /** Creates this node's copy of a swarm-scoped network that isn't an overlay, as real engines do (ALLOC-12). */

@@ -1,3 +1,4 @@
+import type { HttpHop } from '../../../api';
 import { balancerNamespace } from '../../../api';
 import type { Micros } from '../../runtime';
 import { second } from '../../runtime';
@@ -34,8 +35,8 @@ export class Router {
     const service = serviceOfPort(table, tableView, protocol, port);
     if (!service) return undefined;
     const way = [
-      `${this.#node.name} port ${port}/${protocol}`,
-      `iptables: DNAT to ingress-sbox, ${network.name} ${balancer}`,
+      { text: `${this.#node.name} port ${port}/${protocol}`, node: this.#node.name, port: `${port}/${protocol}` },
+      { text: `iptables: DNAT to ingress-sbox, ${network.name} ${balancer}`, network: network.name },
     ];
     const route = this.#balance(network, service.seen.record.serviceID, service.seen.record.virtualIP, way, stays);
     return { ...route, targetPort: service.targetPort };
@@ -44,7 +45,7 @@ export class Router {
   /** Routes a local container's connection: by round robin to a virtual IP, or directly to a container's address. */
   overlayAddress(network: LocalNetwork, from: string, address: string, stays?: BackendAffinity): Route | undefined {
     const { table, tableView } = this.#view(network);
-    const way = [`${from} on ${this.#node.name}`];
+    const way = [startAt(from, this.#node.name)];
     const service = serviceOfVip(table, tableView, address);
     if (service && network.ingress) {
       const hops = [...way, `no answer: the virtual IP on ${network.name} serves only published ports`];
@@ -58,7 +59,7 @@ export class Router {
   /** Routes a connection on a multi-host network from before swarm mode, which has no services. */
   routeDirect(network: LocalNetwork, from: string, address: string): Route | undefined {
     const found = this.#surroundings.locate(network.id, address);
-    return found && this.#deliver(network, found.node, address, [`${from} on ${this.#node.name}`]);
+    return found && this.#deliver(network, found.node, address, [startAt(from, this.#node.name)]);
   }
 
   isVirtualIP(network: LocalNetwork, address: string): boolean {
@@ -74,7 +75,7 @@ export class Router {
     network: LocalNetwork,
     serviceID: string,
     address: string,
-    way: readonly string[],
+    way: readonly HttpHop[],
     stays?: BackendAffinity,
   ): Route {
     const { name: node } = this.#node;
@@ -102,7 +103,8 @@ export class Router {
     const { endpointIP, serviceName: service, name, staleFrom } = chosen.record;
     const mark = this.#marks.markOf(network.id, serviceID);
     const server = `IPVS on ${this.#node.name}: ${address}, mark ${mark}, round robin, to ${endpointIP}`;
-    const hops = [...way, chosen.record.serviceDisabled ? `${server}, which stops but keeps this connection` : server];
+    const text = chosen.record.serviceDisabled ? `${server}, which stops but keeps this connection` : server;
+    const hops = [...way, { text, address }];
     const idleLimit = () => dataPlane.underlay.idleLimitOf(node, balancerNamespace(network.id, network.ingress));
     if (staleFrom === undefined)
       return {
@@ -131,16 +133,16 @@ export class Router {
   }
 
   /** Routes to a container: over the overlay's bridge on the same node, or else by VXLAN. */
-  #deliver(network: LocalNetwork, target: number, address: string, way: readonly string[], name?: string): Route {
+  #deliver(network: LocalNetwork, target: number, address: string, way: readonly HttpHop[], name?: string): Route {
     const { dataPlane, membership, node } = this.#surroundings;
     const there = node(target);
-    const end = `${name ? `${name} ` : ''}${address} on ${there.name}`;
+    const end = { text: `${name ? `${name} ` : ''}${address} on ${there.name}`, address };
     if (target === this.#node.number) {
       return {
         containerAddress: address,
         reached: true,
         isOnOverlay: true,
-        hops: [...way, `overlay ${network.name}, same node`, end],
+        hops: [...way, { text: `overlay ${network.name}, same node`, network: network.name }, end],
       };
     }
     const tunnel = new OverlayTunnel(this.#surroundings, network, this.#node, there);
@@ -148,8 +150,10 @@ export class Router {
     const reached =
       !isAbsent && membership.isAlive(target) && dataPlane.reaches(this.#node.number, target, network.encrypted);
     if (!reached) noteTroubles(() => tunnel.blocks);
-    const packet = `${network.encrypted ? 'ESP, ' : ''}VXLAN ${network.name}: ${this.#node.address} to ${there.address}`;
-    const last = reached ? end : `no answer: ${there.name} is not reachable from ${this.#node.name}`;
+    const text = `${network.encrypted ? 'ESP, ' : ''}VXLAN ${network.name}: ${this.#node.address} to ${there.address}`;
+    const packet = { text, network: network.name };
+    const lost = { text: `no answer: ${there.name} is not reachable from ${this.#node.name}`, node: there.name };
+    const last = reached ? end : lost;
     return { containerAddress: address, reached, isAbsent, isOnOverlay: true, tunnel, hops: [...way, packet, last] };
   }
 
@@ -158,3 +162,5 @@ export class Router {
     return { table: db.table(network.id), tableView: db.viewOf(network.id, this.#node.number) };
   }
 }
+
+export const startAt = (container: string, node: string): HttpHop => ({ text: `${container} on ${node}`, container });

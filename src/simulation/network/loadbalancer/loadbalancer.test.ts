@@ -61,8 +61,8 @@ describe('load balancing of connections to services', () => {
     }
     const { hops, targetPort } = bare.routePort('tcp', 8080)!;
     expect(targetPort).toBe(80);
-    expect(hops[0]).toBe('swarm-4 port 8080/tcp');
-    expect(hops.join('\n')).toMatch(/ingress-sbox[\s\S]*IPVS on swarm-4[\s\S]*VXLAN[\s\S]*on swarm-/);
+    expect(hops[0]).toEqual({ text: 'swarm-4 port 8080/tcp', node: 'swarm-4', port: '8080/tcp' });
+    expect(JSON.stringify(hops)).toMatch(/ingress-sbox[\s\S]*IPVS on swarm-4[\s\S]*VXLAN[\s\S]*on swarm-/);
   });
 
   it('DISC-73: connections to a dnsrr service go directly to its tasks, without IPVS', () => {
@@ -72,7 +72,7 @@ describe('load balancing of connections to services', () => {
     const address = rr.endpoints[0]!.address.split('/')[0]!;
     const route = bed.nodes[0]!.routeAddress(clients[0]!.id, address)!;
     expect(route.containerAddress).toBe(address);
-    expect(route.hops.some((hop) => hop.includes('IPVS'))).toBe(false);
+    expect(JSON.stringify(route.hops)).not.toContain('IPVS');
     expect(bed.nodes[0]!.routeAddress(clients[0]!.id, '10.0.77.77')).toBeUndefined();
   });
 
@@ -82,7 +82,10 @@ describe('load balancing of connections to services', () => {
     const routes = [0, 1, 2].map(() => bed.nodes[0]!.routeAddress(clients[0]!.id, '10.0.1.2')!);
     expect(routes.map((route) => route.reached)).toEqual([true, false, true]);
     expect(routes[1]!.containerAddress).toBe(on(1, net));
-    expect(routes[1]!.hops.at(-1)).toBe('no answer: swarm-2 is not reachable from swarm-1');
+    expect(routes[1]!.hops.at(-1)).toEqual({
+      text: 'no answer: swarm-2 is not reachable from swarm-1',
+      node: 'swarm-2',
+    });
   });
 
   it('API-36: a verbose network inspect lists services with their tasks, hosts and firewall marks from 256', () => {

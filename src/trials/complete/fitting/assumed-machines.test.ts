@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Files } from '../../../simulation/unix/files';
 import { loadStack } from '../../../stack/compose/load';
 import { mountLimits } from '../../copy/mounted-files';
-import type { PlanOptions } from '../../report/testing/planned';
+import type { StackInput } from '../../plan/inputs';
 import { unreadInputDoubts, withUsableDescriptions } from '../../run/change/unread-inputs';
 import { imageDefinitionOf } from './assumed-images';
 import { fittingCluster } from './fitting-cluster';
@@ -56,8 +56,8 @@ it('only an image that the simulated registry has can be run', () => {
 
 describe('a description of an image', () => {
   const optionsWith = (description: object) =>
-    ({ stack: 'shop', loaded: load({ 'x-swarmscope': description }) }) as PlanOptions;
-  const descriptionIn = ({ loaded }: PlanOptions) => loaded.config.services.web?.extras?.['x-swarmscope'];
+    ({ stack: 'shop', loaded: load({ 'x-swarmscope': description }) }) as StackInput;
+  const descriptionIn = ({ loaded }: StackInput) => loaded.config.services.web?.extras?.['x-swarmscope'];
 
   it('is used without a doubt if it is sound', () => {
     const options = optionsWith({ ports: [3000] });
@@ -77,7 +77,7 @@ describe('a description of an image', () => {
 describe('a mount above the limit', () => {
   const disk = { stat: () => ({ kind: 'file', size: mountLimits.bytes + 1 }) } as unknown as Files;
   const doubts = (volume: string, more = {}) =>
-    unreadInputDoubts({ stack: 'shop', loaded: load({ volumes: [volume] }), disk, ...more } as PlanOptions);
+    unreadInputDoubts({ stack: 'shop', loaded: load({ volumes: [volume] }), disk, ...more } as StackInput);
 
   it.each(['/srv/big:/a', 'bound:/a'])('is a doubt about the service that mounts %s', (volume) => {
     expect(doubts(volume)).toMatchObject([{ services: ['shop_web'] }]);

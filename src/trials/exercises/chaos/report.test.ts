@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { say } from '../../../formats/message';
 import { stops } from '../../../problems/judgement';
+import { doubtOf } from '../../../rules/on-copy';
+import { restsOnExample } from '../../../rules/unchecked/stand-in';
 import { reportText } from '../../report/text';
 import { judgeChaos, reportOfChaos } from './report';
 import type { ChaosResult } from './stack-chaos';
@@ -14,6 +16,8 @@ const failed: ChaosResult = {
   services: [{ service: 'web', wanted: 3, lowest: 0, below: 70_000, longest: 40_000, down: 300 }],
   probes: [probe],
   doubts: [],
+  assumedImages: [],
+  guessed: [],
   assumed: ['docker network create -d overlay front'],
   violations: [
     { kind: 'down', service: 'web', lasted: 300, allowed: 0 },
@@ -58,7 +62,7 @@ it('each violation stops a chaos run, and the report has it with its limit', () 
 
 it('a guess and a gap of the copy are doubts, with which a chaos run passes', () => {
   const calm = { ...failed, violations: [], probes: [], doubts: ['service odd: name conflicts'] };
-  const judgements = judgeChaos(calm, [say('We assume that web starts.')]);
+  const judgements = judgeChaos({ ...calm, guessed: [doubtOf(restsOnExample, [], say('We assume that web starts.'))] });
   expect(judgements.map(stops)).toEqual([false, false]);
 
   const text = reportText(reportOfChaos(calm, judgements));

@@ -8,7 +8,6 @@ import type { Judgement } from '../../../problems/judgement';
 import { stops } from '../../../problems/judgement';
 import type { Problem } from '../../../problems/problem';
 import { doubtOf } from '../../../rules/on-copy';
-import { restsOnExample } from '../../../rules/unchecked/stand-in';
 import { incompleteCopy } from '../../../rules/unchecked/uncopied';
 import { judge } from '../../judge/judge';
 import { assumedSection } from '../../report/of-plan';
@@ -20,17 +19,16 @@ import { describeFault } from './fault-words';
 import type { Probe } from './probes';
 import type { ChaosResult } from './stack-chaos';
 
-/** `guessed` are the assumptions without which the copy wouldn't have started. */
-export function judgeChaos({ violations, doubts }: ChaosResult, guessed: readonly Message[] = []): Judgement[] {
+export function judgeChaos({ violations, doubts, guessed }: ChaosResult): Judgement[] {
   return judge([
     ...violations.map((one): Problem => ({ code: one.kind, level: 'failure', message: describeViolation(one) })),
-    ...guessed.map((message) => doubtOf(restsOnExample, [], message)),
+    ...guessed,
     ...doubts.map((error) => doubtOf(incompleteCopy, [], verbatim(error))),
   ]);
 }
 
 export function reportOfChaos(result: ChaosResult, judgements: readonly Judgement[], words: Words = english): Report {
-  const { seed, lasted, probes, violations, assumed = [], assumedImages = [] } = result;
+  const { seed, lasted, probes, violations, assumed, assumedImages } = result;
   // A violation is no cause with a page, so its code would lead nowhere.
   const problems = judgements.filter(stops).map((one) => ({ ...entryOf(one, words), code: undefined }));
   const isClear = problems.length === 0;

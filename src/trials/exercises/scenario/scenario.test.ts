@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { english } from '../../../formats/message';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { FileSystem } from '../../../simulation/unix/files/file-system';
 import { readScenario } from './read-scenario';
@@ -75,27 +76,21 @@ describe('running a scenario file', () => {
     expect(await run('- deploy: asking.yml\n- expect: {running: {asking_web: 1, api: 1}}')).toBeUndefined();
   });
 
-  it("a scenario determines its stacks' outside services once for all its tests", async () => {
-    let reads = 0;
-    const text = edgeFile.replace('networks: [edge]', 'networks: [edge], configs: [a]');
+  it('a service that only an invented config stops runs, and the result says that this is not checked', async () => {
+    const web = '{image: nginx, configs: [{source: main, target: /etc/nginx/nginx.conf}]}';
     const own = {
       ...files,
-      read: (path: string) => {
-        if (path.endsWith('.yml')) return Promise.resolve(Buffer.from(`${text}configs: {a: {file: a.txt}}\n`));
-        reads++;
-        return Promise.resolve(Buffer.from('a'));
-      },
+      read: async () => Buffer.from(`services: {web: ${web}}\nconfigs: {main: {external: true}}`),
     };
-    const { cluster, tests } = readScenario(
-      'tests: {one: {steps: [{deploy: edge.yml}]}, two: {steps: [{deploy: edge.yml}]}}',
-    );
-    const counts: number[] = [];
-    for (const test of tests) {
-      expect((await runTest(cluster, test, { host: nodeTimers, files: own })).failure).toBeUndefined();
-      counts.push(reads);
-      reads = 0;
-    }
-    expect(counts[1]).toBeLessThan(counts[0]!);
+    const resultOf = (count: number) => {
+      const steps = `[{deploy: a.yml}, {update: {service: web, env: {A: b}}}, {expect: {running: {web: ${count}}}}]`;
+      const { cluster, tests } = readScenario(`tests: {one: {steps: ${steps}}}`);
+      return runTest(cluster, tests[0]!, { host: nodeTimers, files: own });
+    };
+
+    const { failure, notChecked = [] } = await resultOf(1);
+    expect([failure, notChecked.map(english)]).toEqual([undefined, [expect.stringContaining('the real config main')]]);
+    expect((await resultOf(2)).failure?.message).toContain('web');
   });
 
   it('a scenario reports the line of a failed expectation, and the actual value', async () => {

@@ -1,4 +1,4 @@
-import type { DnsHop, LabDnsResponse, LabHttpResponse } from '../../../api';
+import type { DnsHop, HopPlace, LabDnsResponse, LabHttpResponse } from '../../../api';
 import { troubleCauses } from '../../dns/model/causes';
 import { traceText } from '../../dns/model/trace-text';
 import type { ClusterState } from '../../model/cluster-state';
@@ -113,9 +113,11 @@ const portsRail = -1;
 
 /** Converts an HTTP request's trace to a path, starting with its DNS lookup. */
 export function httpPath(url: string, response: LabHttpResponse, keyLookup: KeyLookup): Path {
-  const { outcome, status = 0, dns = [], hops } = response;
+  const { outcome, status = 0, dns = [], hops, places = [] } = response;
   const good = outcome === 'answer' && status < 400;
-  const stops = hops.map((text, index) => httpStop(text, keyLookup, !good && index === hops.length - 1));
+  const stops = hops.map((text, index) =>
+    httpStop(text, places[index] ?? {}, keyLookup, !good && index === hops.length - 1),
+  );
   return {
     title: url,
     good,
@@ -131,22 +133,15 @@ function lookup(dns: readonly DnsHop[], keyLookup: KeyLookup): Stop[] {
   return stops.filter((_, index) => ['ask', 'resolver', 'record'].includes(dns[index]!.hop));
 }
 
-/** Parses a packet's hop, which the engine reports as text in a few forms. */
-function httpStop(text: string, keyLookup: KeyLookup, last: boolean): Stop {
-  const make = (keys: readonly number[], on = 0) =>
-    stop({ title: withoutIDs(text), detail: '', outcome: last ? 'miss' : 'step' }, keys, on);
-  const published = /^(\S+) port (\d+\/\w+)/.exec(text);
-  if (published && keyLookup.node(published[1]))
-    return make([keyLookup.port(published[2]!), keyLookup.node(published[1])], portsRail);
-  const balanced = /^IPVS on (\S+): ([^\s,]+), .* to (\S+)$/.exec(text);
-  if (balanced) return make([keyLookup.address(balanced[2])], keyLookup.networkOf(balanced[2]!));
-  const network = /(?:VXLAN|overlay|bridge|ingress-sbox,) ([^\s:,]+)/.exec(text);
-  if (network) return make([keyLookup.network(network[1])]);
-  const unreachable = /^no answer: (\S+) is not reachable/.exec(text);
-  if (unreachable) return make([keyLookup.node(unreachable[1])]);
-  for (const word of text.split(/\s+/)) {
-    const key = keyLookup.container(word) || keyLookup.address(word);
-    if (key) return make([key]);
-  }
-  return make([keyLookup.node(/ on (\S+)$/.exec(text)?.[1] ?? text)]);
+function httpStop(text: string, place: HopPlace, keyLookup: KeyLookup, isMiss: boolean): Stop {
+  const { node, port = '', network, container = '', address = '' } = place;
+  const keys = [
+    keyLookup.port(port),
+    keyLookup.node(node),
+    keyLookup.network(network),
+    keyLookup.container(container),
+    keyLookup.address(address),
+  ];
+  const on = port ? portsRail : keyLookup.networkOf(address);
+  return stop({ title: withoutIDs(text), detail: '', outcome: isMiss ? 'miss' : 'step' }, keys, on);
 }

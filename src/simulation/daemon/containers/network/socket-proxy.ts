@@ -1,4 +1,4 @@
-import type { SocketProxy } from '../../../../api';
+import type { HttpHop, SocketProxy } from '../../../../api';
 import { proxyPasses, proxyRefusal } from '../../../../api';
 import type { HttpOutcome, HttpRequest } from '../../../unix';
 import type { Wire } from '../../wire';
@@ -40,7 +40,7 @@ export function proxyOf(container: Container, node: string): SocketProxy | undef
  * Returns the response of a Docker socket proxy or of an engine's TCP port. The body is a placeholder, which a client
  * with access to the engine replaces.
  */
-export function proxyAnswer(proxy: SocketProxy, { method, path }: HttpRequest, hops: readonly string[]): HttpOutcome {
+export function proxyAnswer(proxy: SocketProxy, { method, path }: HttpRequest, hops: readonly HttpHop[]): HttpOutcome {
   if (!proxyPasses(proxy, method, path))
     return { kind: 'answer', status: 403, headers: { 'content-type': 'text/html' }, body: proxyRefusal, hops, proxy };
   const body = path.endsWith('/_ping')

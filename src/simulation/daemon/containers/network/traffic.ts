@@ -1,4 +1,4 @@
-import type { Trouble } from '../../../../api';
+import type { HttpHop, Trouble } from '../../../../api';
 import { stripPrefixLength } from '../../../network/address';
 import { cidrsOverlap } from '../../../network/ipam';
 import type { BackendAffinity, Route } from '../../../network/libnetwork';
@@ -137,7 +137,7 @@ export class Traffic {
     target: Container | undefined,
     port: number,
     request: HttpRequest,
-    hops: readonly string[],
+    hops: readonly HttpHop[],
   ): HttpOutcome {
     if (route?.refusedAfter !== undefined)
       return { kind: 'refused', isOfBalancer: true, after: route.refusedAfter, hops };
@@ -183,7 +183,7 @@ export class Traffic {
       const isOwn = isIngress || host.startsWith('127.');
       return this.toNode(isOwn ? (wire.addressOf(hostname) ?? host) : host, port, request, hostname, source);
     }
-    const hops = [`${host} ${container.name}`];
+    const hops = [{ text: `${host} ${container.name}`, container: container.name }];
     if (container.status === 'paused')
       return { kind: 'unreachable', hops: [...hops, `no answer: ${container.name} is paused`] };
     return this.answer(container, port, { ...request, client: gateway }, hops);
@@ -247,9 +247,10 @@ export class Traffic {
     if (own) return own;
     if (!published && request.isProbe && wire.listens(node.hostname, port))
       return { kind: 'answer', status: 200, headers: {}, body: '', hops: [`${node.hostname} port ${port}`] };
-    if (!published) return { kind: 'refused', hops: [`${node.hostname} port ${port}/tcp: nothing is published there`] };
+    const atPort = (why: string) => ({ text: `${node.hostname} port ${port}/tcp: ${why}`, node: node.hostname });
+    if (!published) return { kind: 'refused', hops: [atPort('nothing is published there')] };
     if (published.isLocal && source !== undefined)
-      return { kind: 'refused', hops: [`${node.hostname} port ${port}/tcp: published only on loopback`] };
+      return { kind: 'refused', hops: [atPort('published only on loopback')] };
     const { container, hops, crossing, route } = published;
     if (route && request.isOverIPv6) {
       noteTroubles(() => ({ kind: 'mesh-without-ipv6', port }));
@@ -400,7 +401,7 @@ export class Traffic {
   ):
     | {
         readonly container: Container | undefined;
-        readonly hops: readonly string[];
+        readonly hops: readonly HttpHop[];
         /** The address that a load balancer chose. */
         readonly address?: string | undefined;
         readonly isBalanced?: boolean;
@@ -420,7 +421,7 @@ export class Traffic {
     );
     if (!found)
       return route && { container: undefined, hops: [...route.hops, 'no answer: no container has this address'] };
-    const hops = route?.hops ?? [`${address} ${found.name}`];
+    const hops = route?.hops ?? [{ text: `${address} ${found.name}`, container: found.name }];
     if (found.status === 'paused')
       return { container: undefined, isPaused: true, hops: [...hops, `no answer: ${found.name} is paused`] };
     return {
@@ -433,7 +434,7 @@ export class Traffic {
   }
 
   /** Returns the answer on a port of a container, or of a container that shares its network. */
-  answer(container: Container, port: number, request: HttpRequest, hops: readonly string[]): HttpOutcome {
+  answer(container: Container, port: number, request: HttpRequest, hops: readonly HttpHop[]): HttpOutcome {
     const { home, sandbox } = container;
     if (home && home !== this) return home.answer(container, port, request, hops);
     const { client: peer } = request;
@@ -443,7 +444,7 @@ export class Traffic {
     return reportConnection(sandbox, way, { port, request }, () => this.#answer(container, port, request, hops));
   }
 
-  #answer(container: Container, port: number, request: HttpRequest, hops: readonly string[]): HttpOutcome {
+  #answer(container: Container, port: number, request: HttpRequest, hops: readonly HttpHop[]): HttpOutcome {
     const { sandbox } = container;
     const own = this.#ownAnswer(container, port, request, hops);
     if (own.kind !== 'refused' || !sandbox) return own;
@@ -465,8 +466,8 @@ export class Traffic {
     );
   }
 
-  #ownAnswer(container: Container, port: number, request: HttpRequest, hops: readonly string[]): HttpOutcome {
-    const way = [...hops, `${container.name} port ${port}`];
+  #ownAnswer(container: Container, port: number, request: HttpRequest, hops: readonly HttpHop[]): HttpOutcome {
+    const way = [...hops, { text: `${container.name} port ${port}`, container: container.name }];
     const listener = container.status === 'running' ? container.listeners?.get(port) : undefined;
     const server = listener ? undefined : serverOn(container, port, request, this.#environment);
     const refused = { kind: 'refused', hops: [...way, 'connection refused'] } as const;
@@ -564,7 +565,7 @@ export class Traffic {
     server: Server | undefined,
     port: number,
     request: HttpRequest,
-    way: readonly string[],
+    way: readonly HttpHop[],
     secure: boolean,
   ): HttpOutcome | undefined {
     if (!server || this.#depth >= maxProxyDepth) return undefined;

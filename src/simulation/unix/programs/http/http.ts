@@ -1,5 +1,6 @@
 import type {
   ConnectionFailure,
+  HttpHop,
   KeptConnection,
   LabDelayingContainer,
   SocketProxy,
@@ -129,7 +130,7 @@ export type HttpOutcome =
       readonly headers: Readonly<Record<string, string>>;
       readonly spellings?: HttpAnswer['spellings'];
       readonly body: string;
-      readonly hops: readonly string[];
+      readonly hops: readonly HttpHop[];
       /** True if the server offers TLS on this port. */
       readonly secure?: boolean;
       readonly tls?: TlsAnswer | undefined;
@@ -158,7 +159,7 @@ export type HttpOutcome =
     }
   | {
       readonly kind: 'refused' | 'unreachable';
-      readonly hops: readonly string[];
+      readonly hops: readonly HttpHop[];
       readonly cause?: UnreachableCause | undefined;
       readonly broken?: ConnectionFailure | undefined;
       /**
