@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Files } from '../../../simulation/unix/files';
 import { loadStack } from '../../../stack/compose/load';
 import { mountLimits } from '../../copy/mounted-files';
+import type { StackContext } from '../../plan/context';
 import type { StackInput } from '../../plan/inputs';
 import { unreadInputDoubts, withUsableDescriptions } from '../../run/change/unread-inputs';
 import { imageDefinitionOf } from './assumed-images';
@@ -77,7 +78,7 @@ describe('a description of an image', () => {
 describe('a mount above the limit', () => {
   const disk = { stat: () => ({ kind: 'file', size: mountLimits.bytes + 1 }) } as unknown as Files;
   const doubts = (volume: string, more = {}) =>
-    unreadInputDoubts({ stack: 'shop', loaded: load({ volumes: [volume] }), disk, ...more } as StackInput);
+    unreadInputDoubts({ stack: 'shop', loaded: load({ volumes: [volume] }), disk, ...more } as StackContext);
 
   it.each(['/srv/big:/a', 'bound:/a'])('is a doubt about the service that mounts %s', (volume) => {
     expect(doubts(volume)).toMatchObject([{ services: ['shop_web'] }]);
