@@ -4,7 +4,7 @@ import { table } from '../testing/table';
 import { nameMissing } from './name-missing';
 
 const lacking = swarmWith({
-  networks: { back: { records: { app1: '10.0.1.5', db2: '10.0.1.7' } } },
+  networks: { back: { Peers: [{ Name: 'one', IP: '192.168.1.1' }], records: { app1: '10.0.1.5', db2: '10.0.1.7' } } },
   tasks: { db2: { service: 'db', node: 'two', slot: 2, address: '10.0.1.7' } },
 });
 
