@@ -1,5 +1,7 @@
 // Turns a stack's files into a release: the specs that the plan judges, that the record keeps, and that the swarm gets.
+
 import type { ServiceSpec } from '../api';
+import { withTask } from '../api/spec-edits';
 import type { EngineClient } from '../client/engine-client';
 import type { RegistryAnswers } from '../stack/change/registry';
 import { withRegistryAnswer } from '../stack/change/registry';
@@ -8,7 +10,7 @@ import { listDefaultedVariables } from '../stack/change/unset-uses';
 import { imageLabel } from '../stack/convert/namespace';
 import { wantedSpec } from '../stack/convert/wanted-spec';
 import type { ResolveImage } from '../stack/deploy/deploy';
-import { withTag, withTask } from '../stack/deploy/image';
+import { withTag } from '../stack/deploy/image';
 import { beforeDeploy } from '../stack/deploy/read';
 import type { Prerequisites } from '../stack/releases/order';
 import { findPrerequisites, inWritingOrder, withServiceOrder } from '../stack/releases/order';

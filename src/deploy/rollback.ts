@@ -1,11 +1,12 @@
 // Turns an earlier release into a new one. No request concerns a volume, and none starts a job.
+
 import type { Service, ServiceSpec } from '../api';
+import { withTask } from '../api/spec-edits';
 import type { EngineClient } from '../client/engine-client';
 import { isRunning } from '../observation/observation';
 import { imageOf, mayComplete } from '../stack/change/specs';
 import type { ClusterView } from '../stack/checks';
 import { isPredefined } from '../stack/compare/predefined';
-import { withTask } from '../stack/deploy/image';
 import { keepStoredForms } from '../stack/deploy/stored-forms';
 import { inWritingOrder, runsOnce } from '../stack/releases/order';
 import type { ReleaseRecord } from '../stack/releases/record';

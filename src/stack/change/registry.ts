@@ -1,5 +1,7 @@
 // A registry's answer about an image, obtained through the swarm's engine.
+
 import type { ServiceSpec, Task } from '../../api';
+import { withTask } from '../../api/spec-edits';
 import type { DistributionInspect, EngineClient } from '../../client/engine-client';
 import type { LoginLookup } from '../../client/registry-login';
 import { registryKeyOf } from '../../client/registry-login';
@@ -7,7 +9,7 @@ import { isRefusal, refusalOf } from '../../client/transport';
 import { isImageReference } from '../../formats/reference';
 import type { ClusterView } from '../checks';
 import type { ComposeConfig } from '../compose/types';
-import { taggedImage, withDigest, withTag, withTask } from '../deploy/image';
+import { taggedImage, withDigest, withTag } from '../deploy/image';
 
 export type RegistryAnswer =
   | { readonly kind: 'found'; readonly found: DistributionInspect }

@@ -1,6 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { PortConfig, ServiceSpec } from '../../api';
 import { secretProvider } from '../../api';
+import { withTask } from '../../api/spec-edits';
 import { bytesOf } from '../../formats/octets';
 import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
 import { fittingCluster } from '../../trials/complete/fitting/fitting-cluster';
@@ -11,7 +12,6 @@ import { loadStack } from '../compose/load';
 import { readSnapshot } from '../snapshot/read-swarm';
 import type { DeployOptions } from './deploy';
 import { deployStack } from './deploy';
-import { withTask } from './image';
 
 const read = async () => bytesOf('made-up');
 

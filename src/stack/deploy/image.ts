@@ -1,5 +1,6 @@
 import { uniqBy } from 'es-toolkit/array';
 import type { Platform, ServiceSpec, TaskSpec } from '../../api';
+import { withContainer, withTask } from '../../api/spec-edits';
 import type { DistributionInspect, EngineClient } from '../../client/engine-client';
 import { familiarName, parseReference } from '../../formats/reference';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
@@ -66,14 +67,8 @@ export function realPlatforms(platforms: readonly Platform[]): Platform[] {
   return uniqBy(real, ({ OS = '', Architecture = '' }) => `${OS}/${Architecture}`);
 }
 
-export function withTag(spec: ServiceSpec): ServiceSpec {
-  const container = spec.TaskTemplate.ContainerSpec;
-  return withTask(spec, { ContainerSpec: { ...container, Image: taggedImage(container?.Image ?? '') } });
-}
-
-export function withTask(spec: ServiceSpec, changes: Partial<TaskSpec>): ServiceSpec {
-  return { ...spec, TaskTemplate: { ...spec.TaskTemplate, ...changes } };
-}
+export const withTag = (spec: ServiceSpec): ServiceSpec =>
+  withContainer(spec, { Image: taggedImage(spec.TaskTemplate.ContainerSpec?.Image ?? '') });
 
 export function digestWarning(image: string): string {
   return [

@@ -1,8 +1,10 @@
 // Versions of the docker command write the same ports and platforms in different forms. A swarm takes another form for
 // a change, and replaces the tasks. So an update keeps the form that the service has.
+
 import type { PortConfig, ServiceSpec } from '../../api';
+import { withTask } from '../../api/spec-edits';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
-import { realPlatforms, withTask } from './image';
+import { realPlatforms } from './image';
 
 /** Returns the spec to send, with the stored ports and platforms if some version of Docker would send those for it. */
 export function keepStoredForms(spec: ServiceSpec, stored: ServiceSpec): ServiceSpec {

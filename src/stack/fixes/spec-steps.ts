@@ -1,6 +1,8 @@
 // Makes the step of a fix in the spec of a running service.
 
-import type { ContainerSpec, ServiceSpec } from '../../api';
+import type { ServiceSpec } from '../../api';
+import { incremented } from '../../api/exact-integers';
+import { withContainer } from '../../api/spec-edits';
 import type { ConnectionStep, Correction, NetworkStep, SpecEdit } from '../../problems/fix';
 import { buildAttachment } from '../convert/attachment';
 import type { Setting } from './corrections';
@@ -38,11 +40,6 @@ function withNetwork({ Networks: deprecated, ...spec }: ServiceSpec, step: Netwo
   const left = step.replaces && idOf(step.replaces);
   const Networks = [...before.filter((other) => other.Target !== left), joined];
   return { ...spec, TaskTemplate: { ...spec.TaskTemplate, Networks } };
-}
-
-function withContainer(spec: ServiceSpec, change: Partial<ContainerSpec>): ServiceSpec {
-  const { TaskTemplate } = spec;
-  return { ...spec, TaskTemplate: { ...TaskTemplate, ContainerSpec: { ...TaskTemplate.ContainerSpec, ...change } } };
 }
 
 function withMovedLabels(spec: ServiceSpec): ServiceSpec {
@@ -91,7 +88,7 @@ function withCorrection(spec: ServiceSpec, step: Correction): ServiceSpec | unde
 }
 
 export function editedSpec(spec: ServiceSpec, edit: SpecEdit): ServiceSpec {
-  const { ContainerSpec, ForceUpdate = 0, Placement, Resources, RestartPolicy } = spec.TaskTemplate;
+  const { ContainerSpec, ForceUpdate, Placement, Resources, RestartPolicy } = spec.TaskTemplate;
   const Constraints = (Placement?.Constraints ?? []).filter((constraint) => constraint !== edit.removesConstraint);
   if (edit.addsConstraint) Constraints.push(edit.addsConstraint);
 
@@ -99,7 +96,7 @@ export function editedSpec(spec: ServiceSpec, edit: SpecEdit): ServiceSpec {
     ...spec.TaskTemplate,
     Placement: { ...Placement, Constraints, MaxReplicas: edit.maxReplicas ?? Placement?.MaxReplicas },
   };
-  if (edit.isForced) TaskTemplate.ForceUpdate = ForceUpdate + 1;
+  if (edit.isForced) TaskTemplate.ForceUpdate = incremented(ForceUpdate);
   if (edit.image) TaskTemplate.ContainerSpec = { ...ContainerSpec, Image: edit.image };
   if (edit.alwaysRestarts) TaskTemplate.RestartPolicy = { ...RestartPolicy, Condition: 'any' };
   if (edit.memoryLimit)

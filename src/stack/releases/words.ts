@@ -1,12 +1,13 @@
 // Words a release, and what it has changed.
+
 import type { ServiceSpec } from '../../api';
+import { withContainer } from '../../api/spec-edits';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { imageOf, withoutDigest } from '../change/specs';
 import type { ServiceChange } from '../compare/compare-stack';
 import { changedFields } from '../compare/compare-stack';
 import { emptyConfig } from '../compose/load';
-import { withTask } from '../deploy/image';
 import type { ReleaseRecord } from './record';
 import type { StackState } from './state';
 import { listChangedServices, specsByName } from './state';
@@ -27,9 +28,7 @@ export function describeRecord(record: ReleaseRecord): Message {
 }
 
 export const withoutPin = (spec: ServiceSpec): ServiceSpec =>
-  withTask(spec, {
-    ContainerSpec: { ...spec.TaskTemplate.ContainerSpec, Image: withoutDigest(imageOf(spec.TaskTemplate)) },
-  });
+  withContainer(spec, { Image: withoutDigest(imageOf(spec.TaskTemplate)) });
 
 /** Lists the services that differ between two states, by their full names. A digest shows only if the tag stays. */
 export function compareStates(before: StackState, after: StackState, showValues = false): ServiceChange[] {

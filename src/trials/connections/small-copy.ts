@@ -1,5 +1,7 @@
 // Builds a copy of some services on a few nodes, with only the settings that decide their connections.
+
 import type { Config, Secret, Service, ServiceSpec } from '../../api';
+import { withContainer, withTask } from '../../api/spec-edits';
 import { attachmentsOf, isJob } from '../../observation/observation';
 import { replicasOf } from '../../observation/slots';
 import type { ClusterView } from '../../stack/checks';
@@ -90,9 +92,8 @@ function reduced(
 
 /** Returns a reduced spec with the variables from before the last update, whose password a database may still have. */
 function earlierSettings(spec: ServiceSpec, { PreviousSpec }: Service): ServiceSpec | undefined {
-  const { ContainerSpec } = spec.TaskTemplate;
   const Env = PreviousSpec?.TaskTemplate.ContainerSpec?.Env;
-  return Env && { ...spec, TaskTemplate: { ...spec.TaskTemplate, ContainerSpec: { ...ContainerSpec, Env } } };
+  return Env && withContainer(spec, { Env });
 }
 
 /** The number of copied services that surely fit into a subnet of the default size. */
@@ -145,12 +146,8 @@ async function startServices(trial: TrialCluster, swarm: OriginalSwarm, services
   const renamed = services.filter(hasOtherAliases);
   const names = new Map(swarm.cluster.networks?.map(({ Id, Name }) => [Id, Name]));
   for (const service of renamed) {
-    const { ID, Version, Spec } = await trial.client.services.inspect(service.Spec.Name);
     const Networks = attachmentsOf(service).map((own) => ({ ...own, Target: names.get(own.Target ?? '') }));
-    await trial.client.services.update(ID, Version.Index, {
-      ...Spec,
-      TaskTemplate: { ...Spec.TaskTemplate, Networks },
-    });
+    await trial.changeService(service.Spec.Name, (spec) => withTask(spec, { Networks }));
   }
   if (renamed.length > 0) await trial.pass(2 * startTime);
 }

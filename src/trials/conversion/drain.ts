@@ -22,9 +22,9 @@ export async function drainEachNode(trial: TrialCluster): Promise<DrainResult> {
   const services = (await trial.client.services.list()).filter((service) => !isJob(service) && runs(service));
 
   for (const { ID } of trial.all('node')) {
-    await setAvailability(trial, ID, 'drain');
+    await trial.changeNode(ID, { Availability: 'drain' });
     await trial.pass(stopTimeout, () => !trial.all('task').some((task) => task.NodeID === ID && isRunning(task)));
-    await setAvailability(trial, ID, 'active');
+    await trial.changeNode(ID, { Availability: 'active' });
   }
 
   // A service that ends and starts again by itself counts once it has run.
@@ -37,9 +37,4 @@ export async function drainEachNode(trial: TrialCluster): Promise<DrainResult> {
   const listNames = (isChosen: (service: Service) => boolean) =>
     [...away].filter(isChosen).map(({ Spec }) => Spec.Name);
   return { lost: listNames((service) => !hasTask(service)), undecided: listNames(hasTask) };
-}
-
-async function setAvailability({ client }: TrialCluster, id: string, Availability: 'drain' | 'active'): Promise<void> {
-  const { Version, Spec } = await client.nodes.inspect(id);
-  await client.nodes.update(id, Version.Index, { ...Spec, Availability });
 }

@@ -1,4 +1,4 @@
-import type { ProfileName, Task } from '../../api';
+import type { NodeSpec, ProfileName, ServiceSpec, Task } from '../../api';
 import { defaultProfile } from '../../api';
 import { EngineClient } from '../../client/engine-client';
 import type { OpenSimulation } from '../../client/simulation';
@@ -219,6 +219,21 @@ export class TrialCluster {
     const { repository, tag, digest = digestFromName('provided', image) } = reference;
     const definition = registry.catalogue.get(repository, tag);
     registry.recordPush(familiarName(reference), { definition, id: digestFromName('image', image), digest });
+  }
+
+  /** Updates a service's spec, or rolls the service back. */
+  async changeService(name: string, edit: ((spec: ServiceSpec) => ServiceSpec) | 'rollback'): Promise<void> {
+    const { services } = this.client;
+    const { ID, Version, Spec } = await services.inspect(name);
+    if (edit === 'rollback') await services.update(ID, Version.Index, Spec, { rollback: 'previous' });
+    else await services.update(ID, Version.Index, edit(Spec));
+  }
+
+  /** Sets a node's availability, or adds labels. */
+  async changeNode(name: string, change: Partial<Pick<NodeSpec, 'Availability' | 'Labels'>>): Promise<void> {
+    const { ID, Version, Spec } = await this.client.nodes.inspect(name);
+    const Labels = { ...Spec.Labels, ...change.Labels };
+    await this.client.nodes.update(ID, Version.Index, { ...Spec, ...change, Labels });
   }
 
   changePrecedents(service: string, change: (known: readonly Precedent[]) => readonly Precedent[]): void {

@@ -111,10 +111,8 @@ function withRivalsOnly(cluster: RepairOptions['cluster'], service: Service): Cl
 
 async function makeStep(trial: TrialCluster, step: TaskStep): Promise<void> {
   const { service } = step;
-  const { services, nodes } = trial.client;
   const edit = step.kind === 'update' ? step.edit : {};
-  const before = await services.inspect(service);
-  const { Spec } = before;
+  const before = await trial.client.services.inspect(service);
   const images = specsOf(before).map(({ TaskTemplate }) => TaskTemplate.ContainerSpec?.Image);
   for (const image of [edit.image, ...images]) if (image) trial.provideImage(image);
 
@@ -124,16 +122,8 @@ async function makeStep(trial: TrialCluster, step: TaskStep): Promise<void> {
     { Kind: 'runs', When: {} },
   ]);
 
-  if (step.kind === 'node') {
-    const node = await nodes.inspect(step.nodeID);
-    const Labels = { ...node.Spec.Labels, ...step.change.Labels };
-    await nodes.update(node.ID, node.Version.Index, { ...node.Spec, ...step.change, Labels });
-    return;
-  }
-
-  const { ID, Version } = await services.inspect(service);
-  if (step.kind === 'rollback') await services.update(ID, Version.Index, Spec, { rollback: 'previous' });
-  else await services.update(ID, Version.Index, editedSpec(Spec, edit));
+  if (step.kind === 'node') await trial.changeNode(step.nodeID, step.change);
+  else await trial.changeService(service, step.kind === 'rollback' ? step.kind : (spec) => editedSpec(spec, edit));
 }
 
 async function verdictOn(trial: TrialCluster, service: Service, signal: AbortSignal | undefined): Promise<Verdict> {

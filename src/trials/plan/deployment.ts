@@ -1,7 +1,7 @@
 // The result of deploying a stack to a swarm's copy, with the specs that Docker would send to the original.
 
 import type { Service, ServiceSpec } from '../../api';
-import { incremented } from '../../api/exact-integers';
+import { withForceUpdate } from '../../api/spec-edits';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { isJob } from '../../observation/observation';
@@ -80,10 +80,7 @@ export async function deploy(
           part,
         ),
       );
-      spec = {
-        ...spec,
-        TaskTemplate: { ...spec.TaskTemplate, ForceUpdate: incremented(spec.TaskTemplate.ForceUpdate) },
-      };
+      spec = withForceUpdate(spec);
     } else if (isJob(service)) reasons.set(Name, say('a job runs again with each deployment'));
     else if (staying.has(Name) && was === is) {
       if (isOver && !trial.swarm.store.get('service', service.ID)?.Precedents) return undefined;

@@ -1,6 +1,6 @@
 import { isEqual } from 'es-toolkit/predicate';
-import type { LabContainer, LabFaultRequest, ServiceSpec } from '../../../api';
-import { incremented } from '../../../api/exact-integers';
+import type { LabContainer, LabFaultRequest } from '../../../api';
+import { withForceUpdate } from '../../../api/spec-edits';
 import { english } from '../../../formats/message';
 import { isUpdating } from '../../../observation/observation';
 import { Random } from '../../../simulation/runtime';
@@ -202,15 +202,10 @@ async function restart(trial: TrialCluster, random: Random): Promise<string | un
   const services = (await statesOf(trial)).filter(isComplete);
   if (services.length === 0) return undefined;
   const { service, state } = random.pick(services);
-  const { ID, Version, Spec } = service;
+  const { ID, Spec } = service;
   // Skip jobs and other services whose tasks complete, because the swarm would pause their update.
   if (state.completed > 0 || Spec.Mode?.ReplicatedJob || Spec.Mode?.GlobalJob) return undefined;
-  const { TaskTemplate } = Spec;
-  const next: ServiceSpec = {
-    ...Spec,
-    TaskTemplate: { ...TaskTemplate, ForceUpdate: incremented(TaskTemplate.ForceUpdate) },
-  };
-  await trial.client.services.update(ID, Version.Index, next);
+  await trial.changeService(ID, withForceUpdate);
   return Spec.Name;
 }
 

@@ -1,5 +1,7 @@
+import { omitBy } from 'es-toolkit/object';
+import { isUndefined } from 'es-toolkit/predicate';
 import type { ServiceSpec } from '../../../api';
-import { incremented } from '../../../api/exact-integers';
+import { withContainer, withForceUpdate } from '../../../api/spec-edits';
 import { loadForDeployment } from '../../../deploy/load/load';
 import { deployStack } from '../../../stack/deploy/deploy';
 import type { StackFiles } from '../../../stack/deploy/read';
@@ -34,22 +36,13 @@ export async function perform(trial: TrialCluster, action: Acting, files: StackF
       return;
     case 'update':
       return change(trial, action.service, (spec) => changed(spec, action.change));
-    case 'rollback': {
-      const { ID, Version, Spec } = await findService(trial, action.service);
-      await client.services.update(ID, Version.Index, Spec, { rollback: 'previous' });
-      return;
-    }
+    case 'rollback':
+      return change(trial, action.service, 'rollback');
     case 'availability':
-      for (const name of action.nodes) {
-        const { ID, Version, Spec } = await client.nodes.inspect(name);
-        await client.nodes.update(ID, Version.Index, { ...Spec, Availability: action.availability });
-      }
+      for (const name of action.nodes) await trial.changeNode(name, { Availability: action.availability });
       return;
-    case 'label': {
-      const { ID, Version, Spec } = await client.nodes.inspect(action.node);
-      await client.nodes.update(ID, Version.Index, { ...Spec, Labels: { ...Spec.Labels, ...action.labels } });
-      return;
-    }
+    case 'label':
+      return trial.changeNode(action.node, { Labels: action.labels });
     case 'kill': {
       const machines = new Set((await client.lab.nodes()).map(({ Hostname }) => Hostname));
       for (const target of action.targets)
@@ -86,9 +79,8 @@ async function deploy({ client }: TrialCluster, action: Of<'deploy'>, files: Sta
   await deployStack(client, loaded.config, { stack, prune }, { read, out: silent, err: silent });
 }
 
-async function change(trial: TrialCluster, name: string, edit: (spec: ServiceSpec) => ServiceSpec): Promise<void> {
-  const { ID, Version, Spec } = await findService(trial, name);
-  await trial.client.services.update(ID, Version.Index, edit(Spec));
+async function change(trial: TrialCluster, name: string, edit: Parameters<TrialCluster['changeService']>[1]) {
+  await trial.changeService((await findService(trial, name)).ID, edit);
 }
 
 async function crash(trial: TrialCluster, target: string): Promise<void> {
@@ -108,26 +100,13 @@ async function containersOf(trial: TrialCluster, target: string): Promise<string
 }
 
 function changed(spec: ServiceSpec, { image, env, force, order, parallelism, delay }: ServiceChange): ServiceSpec {
-  const { TaskTemplate, UpdateConfig } = spec;
-  const container = TaskTemplate.ContainerSpec ?? {};
-  const kept = (container.Env ?? []).filter((entry) => !Object.hasOwn(env ?? {}, entry.replace(/=.*/s, '')));
+  const { Env = [] } = spec.TaskTemplate.ContainerSpec ?? {};
+  const kept = Env.filter((entry) => !Object.hasOwn(env ?? {}, entry.replace(/=.*/s, '')));
   const added = Object.entries(env ?? {}).map(([name, value]) => `${name}=${value}`);
-  const pace = {
-    ...(order === undefined ? {} : { Order: order }),
-    ...(parallelism === undefined ? {} : { Parallelism: parallelism }),
-    ...(delay === undefined ? {} : { Delay: delay * 1e6 }),
-  };
-  return {
-    ...spec,
-    TaskTemplate: {
-      ...TaskTemplate,
-      ContainerSpec: {
-        ...container,
-        ...(image === undefined ? {} : { Image: image }),
-        ...(env === undefined ? {} : { Env: [...kept, ...added] }),
-      },
-      ForceUpdate: force ? incremented(TaskTemplate.ForceUpdate) : (TaskTemplate.ForceUpdate ?? 0),
-    },
-    ...(Object.keys(pace).length > 0 ? { UpdateConfig: { Parallelism: 1, ...UpdateConfig, ...pace } } : {}),
-  };
+  const container = omitBy({ Image: image, Env: env && [...kept, ...added] }, isUndefined);
+  const edited = withContainer(force ? withForceUpdate(spec) : spec, container);
+
+  const pace = omitBy({ Order: order, Parallelism: parallelism, Delay: delay && delay * 1e6 }, isUndefined);
+  if (Object.keys(pace).length === 0) return edited;
+  return { ...edited, UpdateConfig: { Parallelism: 1, ...spec.UpdateConfig, ...pace } };
 }

@@ -1,10 +1,12 @@
 // The preview of a rollout: the forecast of one service's update.
+
 import type { Service, ServiceSpec } from '../../../api';
+import { withContainer } from '../../../api/spec-edits';
 import type { Message } from '../../../formats/message';
 import { isUpdating } from '../../../observation/observation';
 import type { Rollout } from '../../../observation/rollout';
-import { describeBriefOutage, outagesOf } from '../../plan/outages';
 import type { TrialCluster } from '../../copy/trial-cluster';
+import { describeBriefOutage, outagesOf } from '../../plan/outages';
 import { updateTime } from '../change/stuck';
 import type { ForecastOptions } from './forecast-requests';
 import { tryForecast } from './forecast-requests';
@@ -33,7 +35,7 @@ export async function tryUpdate({
   ...options
 }: UpdateTrialOptions): Promise<UpdateTrial> {
   const path = `/services/${service.ID}/update?version=${service.Version.Index}`;
-  const body = isMeantToFail ? failing(spec) : spec;
+  const body = isMeantToFail ? withContainer(spec, failingProgram) : spec;
   const requests = [{ method: 'POST', path, body }] as const;
   const afterSending = isMeantToFail ? (trial: TrialCluster) => letFail(trial, service, options.signal) : undefined;
   const { plan, facts } = await tryForecast({ ...options, requests, afterSending, skipsConnections: true });
@@ -49,12 +51,7 @@ export async function tryUpdate({
   };
 }
 
-function failing(spec: ServiceSpec): ServiceSpec {
-  const { ContainerSpec } = spec.TaskTemplate;
-  const Command = ['/bin/sh', '-c', 'sleep 1; exit 1'];
-  const container = { Image: 'unknown', ...ContainerSpec, Command, Args: [] };
-  return { ...spec, TaskTemplate: { ...spec.TaskTemplate, ContainerSpec: container } };
-}
+const failingProgram = { Command: ['/bin/sh', '-c', 'sleep 1; exit 1'], Args: [] };
 
 /** A forecast would start the new tasks as it does the old ones, and give up on a crash loop before the update ends. */
 async function letFail(trial: TrialCluster, { Spec }: Service, signal: AbortSignal | undefined): Promise<void> {
