@@ -89,7 +89,7 @@ describe('source files', () => {
   });
 
   it('regular expressions escape non-ASCII characters, because the built program is read as Latin-1', () => {
-    const built = sources.filter(({ file }) => !file.endsWith('.test.ts'));
+    const built = sources.filter(({ file }) => !/\.(?:test|examples)\.ts$/.test(file));
     expect(lines(built, /^(?! *\/?\*)(?:.*[ (=!]\/(?![/*])[^ ]*| +\/(?![/*]).*)\P{ASCII}.*\/[gimsuy]*[.,;)]/u)).toEqual(
       [],
     );

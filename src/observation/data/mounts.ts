@@ -62,6 +62,10 @@ const usualDataFolder = /data$|^\/(?:var\/(?:lib|opt)|bitnami)\/[\w-]+$/;
 export const chosenDataFolder = (container: ContainerSpec): string | undefined =>
   folderSetting.exec([...(container.Env ?? []), commandLineOf(container)].join(' '))?.[1];
 
+/** True if each replica has its own files, in its own volume or in a folder that a variable's template names. */
+export const hasFilesPerSlot = (mount: Pick<Mount, 'Source'>, { Env = [] }: ContainerSpec): boolean =>
+  isPerSlot(mount) || Env.some((entry) => folderSetting.test(entry) && entry.includes('.Task.Slot'));
+
 const pathSetting = /(?<![\w.-])([\w.-]+)[= ]["']?(\/[^\s"']+)/g;
 const dataSettingName = /(?:data|db|stor(?:e|age))[-_.]?(?:dir(?:ectory)?|path|folder|root)s?$|paths?[_.]data$/i;
 const logSettingName = /log[-_.]?dirs?$/i;

@@ -1,7 +1,7 @@
 // Finds out where each service of a stack keeps its data, and whether its tasks may leave that place.
 import type { ContainerSpec, Mount, Node } from '../../api';
 import type { DataPlace } from '../../observation/data/mounts';
-import { dataPlaceOf, isPerSlot, isPerTask } from '../../observation/data/mounts';
+import { dataPlaceOf, hasFilesPerSlot, isPerTask } from '../../observation/data/mounts';
 import { isDatabase } from '../../observation/data/servers';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
@@ -109,11 +109,11 @@ function allowsAnyWorker(demand: Demand): boolean {
   return excludesManagers && nodeSpreadOf([demand], undefined) !== 'one';
 }
 
-function isApart({ deploy }: ComposeService, replicas: number | undefined, { mount, place }: LocatedMount): boolean {
-  if (replicas === undefined || (isPerSlot(mount) && replicas > 1)) return true;
+function isApart(service: ComposeService, replicas: number | undefined, { mount, place }: LocatedMount): boolean {
+  if (replicas === undefined || (hasFilesPerSlot(mount, programOf(service)) && replicas > 1)) return true;
 
   // With one task per node, each task has its own local files.
-  return deploy?.placement?.max_replicas_per_node === 1 && place !== 'shared';
+  return service.deploy?.placement?.max_replicas_per_node === 1 && place !== 'shared';
 }
 
 /** Returns the part of a service's spec that shows which program it runs. */

@@ -63,6 +63,8 @@ const replicasInFile = table(
   ['the image is no database', server({ image: 'acme/app' })],
   ['the volume has backups', server({ volumes: ['rows:/backups'] })],
   ['each slot has its own volume', server({}, slotVolumes)],
+  ['each slot has its own folder', server({ environment: { PGDATA: '/var/lib/postgresql/data/{{.Task.Slot}}' } })],
+  ['only another variable names the slot', server({ environment: { ID: '{{.Task.Slot}}' } }), 'harm'],
   ['each task has its own volume', server({}, declared({ name: 'rows-{{.Task.ID}}' }))],
   ['each node has one task', server(onePerNode)],
   ['each node has one task, but the storage is shared', server(onePerNode, onNfs), 'harm'],

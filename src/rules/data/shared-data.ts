@@ -1,5 +1,5 @@
 import type { Mount, ServiceSpec } from '../../api';
-import { isPerSlot } from '../../observation/data/mounts';
+import { hasFilesPerSlot } from '../../observation/data/mounts';
 import { isDatabase } from '../../observation/data/servers';
 import { stackOf } from '../../observation/observation';
 import { replicasOf } from '../../observation/slots';
@@ -240,7 +240,7 @@ function* findSecondWriter(
 
   const contested = storedDataOf(container, cluster.volumes, known).filter(({ mount, place }) => {
     // The old and the new task of an update have the same slot. Replicas on one node already share any other volume.
-    if (!mount.Source || (isPerSlot(mount) ? !overlaps : sharesNode)) return false;
+    if (!mount.Source || (hasFilesPerSlot(mount, container) ? !overlaps : sharesNode)) return false;
     if (place !== 'node' && isServer) return mayHoldDatabase(mount);
     if (mount.Type === 'bind' && unlockedTarget.test(mount.Target ?? '')) return false;
     return place !== 'shared' && meetOnNode;
