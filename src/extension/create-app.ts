@@ -1,3 +1,4 @@
+import { batched } from '../views/batched';
 import * as vscode from 'vscode';
 import type { ClusterModel } from '../views/model/cluster-model';
 import { t } from '../views/model/l10n';
@@ -67,7 +68,10 @@ export function createApp(context: vscode.ExtensionContext): App {
   setIsReal(() => active.real !== undefined);
   setObjectNamer((text) => nameObjects(model, text));
 
-  let checkpoint: ReturnType<typeof setTimeout> | undefined;
+  const checkpointSoon = batched(
+    () => session.checkpoint().catch((error) => log.warn(String(error))),
+    CHECKPOINT_DELAY,
+  );
   const stop = model.onDidChange((change) => {
     const { file } = active;
     updateContextKeys(model, active, session);
@@ -76,10 +80,7 @@ export function createApp(context: vscode.ExtensionContext): App {
     const isOwn = file === undefined && !session.guest && !session.isInLesson;
     if (model.clock && !model.clock.present && isOwn && model.state === 'running') rememberPace(context, model.clock);
     if (!change.clock || change.services.size + change.nodes.size + change.networks.size > 0) changed.fire();
-    checkpoint ??= setTimeout(() => {
-      checkpoint = undefined;
-      session.checkpoint().catch((error: unknown) => log.warn(String(error)));
-    }, CHECKPOINT_DELAY);
+    checkpointSoon();
   });
   context.subscriptions.push(
     log,
@@ -89,7 +90,7 @@ export function createApp(context: vscode.ExtensionContext): App {
     connections,
     { dispose: () => backgroundTrials.close() },
     { dispose: stop },
-    { dispose: () => clearTimeout(checkpoint) },
+    { dispose: checkpointSoon.cancel },
   );
   const replaceSimulation = async (replaced: Promise<void>): Promise<void> => {
     await replaced.finally(() => changeLastLesson(workspaceState, { isShown: session.isInLesson }));

@@ -1,3 +1,4 @@
+import { batched } from '../../views/batched';
 import { notify } from '../ui/notify';
 import '../../imitations/guests/install';
 import { gunzipSync } from 'fflate';
@@ -131,13 +132,7 @@ export const simulationOpener: typeof machine.simulationOpener = ({ context, log
       writing = writing.then(write);
       return writing;
     };
-    let saveTimer: ReturnType<typeof setTimeout> | undefined;
-    const saveSoon = () => {
-      saveTimer ??= setTimeout(() => {
-        saveTimer = undefined;
-        void save();
-      }, saveDelay);
-    };
+    const saveSoon = batched(save, saveDelay);
     const inner = asHostedSimulation(made);
     const request: typeof inner.request = async (node, asked) => {
       const answer = await inner.request(node, asked);
@@ -154,7 +149,7 @@ export const simulationOpener: typeof machine.simulationOpener = ({ context, log
       relay: request,
       checkpoint: save,
       async close() {
-        clearTimeout(saveTimer);
+        saveSoon.cancel();
         await save();
         await inner.close();
       },

@@ -1,3 +1,4 @@
+import { batched } from '../../views/batched';
 import * as vscode from 'vscode';
 import { escapeMarkdown } from '../../views/model/markdown';
 import type { App } from '../app';
@@ -13,7 +14,6 @@ export class MarkdownPages implements vscode.TextDocumentContentProvider, vscode
   readonly #render: (key: string) => Promise<string>;
   readonly #changed = new vscode.EventEmitter<vscode.Uri>();
   readonly onDidChange = this.#changed.event;
-  #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** `render` returns the page for a key. If it throws, the page shows the error. */
   constructor(app: App, scheme: string, render: (key: string) => Promise<string>) {
@@ -45,15 +45,12 @@ export class MarkdownPages implements vscode.TextDocumentContentProvider, vscode
     }
   }
 
-  refresh(): void {
-    this.#timer ??= setTimeout(() => {
-      this.#timer = undefined;
-      for (const { uri } of vscode.workspace.textDocuments) if (uri.scheme === this.#scheme) this.#changed.fire(uri);
-    }, RENDER_DELAY);
-  }
+  readonly refresh = batched(() => {
+    for (const { uri } of vscode.workspace.textDocuments) if (uri.scheme === this.#scheme) this.#changed.fire(uri);
+  }, RENDER_DELAY);
 
   dispose(): void {
-    clearTimeout(this.#timer);
+    this.refresh.cancel();
     this.#changed.dispose();
   }
 }

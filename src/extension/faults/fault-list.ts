@@ -1,3 +1,4 @@
+import { batched } from '../../views/batched';
 import { isEqual } from 'es-toolkit/predicate';
 import * as vscode from 'vscode';
 import type { LabFault } from '../../api';
@@ -22,7 +23,7 @@ export class FaultList implements vscode.TreeDataProvider<LabFault>, vscode.Disp
   #faults: readonly LabFault[] = [];
   /** The names of containers with faults, by ID. They are kept after a container is gone. */
   readonly #names = new Map<string, string>();
-  #reading: ReturnType<typeof setTimeout> | undefined;
+  readonly #readLater = batched(() => this.read().catch((error) => this.#app.log.warn(String(error))), READ_DELAY);
 
   constructor(app: App) {
     this.#app = app;
@@ -72,8 +73,7 @@ export class FaultList implements vscode.TreeDataProvider<LabFault>, vscode.Disp
   }
 
   async read(): Promise<void> {
-    clearTimeout(this.#reading);
-    this.#reading = undefined;
+    this.#readLater.cancel();
     const faults = this.#app.real === undefined ? await this.#app.client.lab.faults() : [];
     if (isEqual(faults, this.#faults)) return;
     await this.#loadNames(faults);
@@ -83,14 +83,11 @@ export class FaultList implements vscode.TreeDataProvider<LabFault>, vscode.Disp
   }
 
   #readSoon(): void {
-    if (this.#reading || this.#app.model.state !== 'running') return;
-    this.#reading = setTimeout(() => {
-      this.read().catch((error: unknown) => this.#app.log.warn(String(error)));
-    }, READ_DELAY);
+    if (this.#app.model.state === 'running') this.#readLater();
   }
 
   dispose(): void {
-    clearTimeout(this.#reading);
+    this.#readLater.cancel();
     for (const disposable of this.#disposables) disposable.dispose();
   }
 }

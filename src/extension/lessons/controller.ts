@@ -1,3 +1,4 @@
+import { batched } from '../../views/batched';
 import * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
 import type { CellShell } from '../../terminal/session/cell-shell';
@@ -121,10 +122,9 @@ async function runCell(
   }
   const { ShownText } = await import('../terminals/swarm/shell-bundle');
   const shown = new ShownText();
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  const showSoon = batched(() => show(), outputDelay);
   const show = (hasFailed = false): Thenable<void> => {
-    clearTimeout(timer);
-    timer = undefined;
+    showSoon.cancel();
     const { text } = shown;
     if (text === '') return execution.replaceOutput([]);
 
@@ -135,7 +135,7 @@ async function runCell(
   };
   const write = (more: string): void => {
     shown.write(more);
-    timer ??= setTimeout(() => show(), outputDelay);
+    showSoon();
   };
   let status = 1;
   try {

@@ -1,5 +1,6 @@
 // Counts the workspace's stacks for the empty Services view.
 
+import { debounce } from 'es-toolkit/function';
 import * as vscode from 'vscode';
 import { workspaceStacks } from '../analysis/open';
 import type { App } from '../app';
@@ -16,7 +17,6 @@ export const isEmptySimulation = ({ real, model }: App): boolean =>
 /** Keeps the context key `swarmscope.foundStacks` current. It searches only while the simulated swarm is empty. */
 export function countStacks(app: App, documents: StackDocuments): vscode.Disposable {
   let search: AbortController | undefined;
-  let timer: ReturnType<typeof setTimeout> | undefined;
 
   const count = async () => {
     if (search || app.model.state !== 'running' || !isEmptySimulation(app)) return;
@@ -34,16 +34,13 @@ export function countStacks(app: App, documents: StackDocuments): vscode.Disposa
     await vscode.commands.executeCommand('setContext', 'swarmscope.hasOnlyComposeFile', hasOnlyComposeFile);
   };
 
-  const stop = () => {
-    clearTimeout(timer);
-    search?.abort();
-  };
+  const countSoon = debounce(() => {
+    search = undefined;
+    void count();
+  }, searchDelay);
   const countAgain = () => {
-    stop();
-    timer = setTimeout(() => {
-      search = undefined;
-      void count();
-    }, searchDelay);
+    search?.abort();
+    countSoon();
   };
 
   const yaml = vscode.workspace.createFileSystemWatcher('**/*.{yml,yaml}');
@@ -53,6 +50,7 @@ export function countStacks(app: App, documents: StackDocuments): vscode.Disposa
     ...changes.map((on) => on(countAgain)),
     vscode.workspace.onDidChangeWorkspaceFolders(countAgain),
     { dispose: app.model.onDidChange(() => void count()) },
-    { dispose: stop },
+    { dispose: countSoon.cancel },
+    { dispose: () => search?.abort() },
   );
 }

@@ -1,3 +1,4 @@
+import { batched } from '../../views/batched';
 import * as vscode from 'vscode';
 import type { LabServicePast, Service, ServiceSpec } from '../../api';
 import { messageOf } from '../../api/errors';
@@ -51,7 +52,7 @@ export class RolloutPanel implements vscode.Disposable {
   #service = '';
   #view: View = 'plan';
   #ready = false;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #showPastSoon = batched(() => this.#showPast(), redrawInterval);
   /** The start times of the updates that the page lists. `#earlier` is set while the page shows an older update. */
   #starts: readonly string[] = [];
   #earlier: string | undefined;
@@ -59,9 +60,9 @@ export class RolloutPanel implements vscode.Disposable {
   #hasService = false;
   /** The generation of the model's objects that the page shows. */
   #generation = 0;
-  /** The start of the last update that the page was told of. */
   /** The service and the spec that the last button for a rollback has named. */
   #offered: { readonly row: RowObject; readonly target: string } | undefined;
+  /** The start of the last update that the page was told of. */
   #lastStart: string | undefined;
 
   /** `kept` is the page's saved state from before the window was reloaded. */
@@ -105,7 +106,7 @@ export class RolloutPanel implements vscode.Disposable {
   }
 
   dispose(): void {
-    clearTimeout(this.#timer);
+    this.#showPastSoon.cancel();
     for (const trial of this.#trials) trial?.abort();
     for (const disposable of this.#disposables.splice(0)) disposable.dispose();
     this.onDispose();
@@ -151,11 +152,7 @@ export class RolloutPanel implements vscode.Disposable {
   }
 
   #redrawSoon(): void {
-    if (!this.#ready || !this.#panel.visible) return;
-    this.#timer ??= setTimeout(() => {
-      this.#timer = undefined;
-      this.#showPast();
-    }, redrawInterval);
+    if (this.#ready && this.#panel.visible) this.#showPastSoon();
   }
 
   #showPast(): void {

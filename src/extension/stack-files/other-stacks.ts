@@ -1,5 +1,6 @@
 // Reads the other stacks of a file's project, for checks, completion and snippets.
 
+import { debounce } from 'es-toolkit/function';
 import * as vscode from 'vscode';
 import { decodeTextFile } from '../../formats/text';
 import { loadStack } from '../../stack';
@@ -20,7 +21,7 @@ export class OtherStacks implements vscode.Disposable {
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onDidChange = this.#changed.event;
   readonly #subscriptions: vscode.Disposable[];
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #fireSoon = debounce(() => this.#changed.fire(), settleTime);
 
   constructor(private readonly documents: StackDocuments) {
     const watcher = vscode.workspace.createFileSystemWatcher('**/*.{yml,yaml,toml}');
@@ -39,8 +40,7 @@ export class OtherStacks implements vscode.Disposable {
 
     this.#searches.clear();
     this.#views.clear();
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.#changed.fire(), settleTime);
+    this.#fireSoon();
   }
 
   /** Returns the other stacks of a file's project whose text matches `mention`. It parses no others. */
@@ -84,7 +84,7 @@ export class OtherStacks implements vscode.Disposable {
   }
 
   dispose(): void {
-    clearTimeout(this.#timer);
+    this.#fireSoon.cancel();
     for (const subscription of this.#subscriptions) subscription.dispose();
   }
 }

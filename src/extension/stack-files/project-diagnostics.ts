@@ -1,3 +1,4 @@
+import { debounce } from 'es-toolkit/function';
 import * as vscode from 'vscode';
 import { faultOfCode } from '../../rules/codes';
 import { repositoryOf } from '../../stack/project/disk';
@@ -16,7 +17,6 @@ const isProjectFile = (document: vscode.TextDocument): boolean =>
 /** Marks the mistakes in open project files as the user types. */
 export function checkProjectFiles(): vscode.Disposable {
   const collection = vscode.languages.createDiagnosticCollection('swarmscope-project');
-  let timer: ReturnType<typeof setTimeout> | undefined;
 
   async function check(document: vscode.TextDocument): Promise<void> {
     const { uri, version } = document;
@@ -35,15 +35,11 @@ export function checkProjectFiles(): vscode.Disposable {
     collection.set(uri, diagnostics);
   }
 
-  function checkSoon(): void {
-    clearTimeout(timer);
-    timer = setTimeout(() => vscode.workspace.textDocuments.filter(isProjectFile).map(check), typingDelay);
-  }
-
+  const checkSoon = debounce(() => vscode.workspace.textDocuments.filter(isProjectFile).map(check), typingDelay);
   checkSoon();
   return vscode.Disposable.from(
     collection,
-    { dispose: () => clearTimeout(timer) },
+    { dispose: checkSoon.cancel },
     vscode.workspace.onDidOpenTextDocument(checkSoon),
     vscode.workspace.onDidChangeTextDocument(({ document }) => isProjectFile(document) && checkSoon()),
     vscode.workspace.onDidCloseTextDocument(({ uri }) => collection.delete(uri)),

@@ -1,4 +1,5 @@
 // The one provider of quick fixes for stack files. What repairs a problem comes first, and what hides it comes last.
+import { delay } from 'es-toolkit/promise';
 import { partition, uniqBy } from 'es-toolkit/array';
 import * as vscode from 'vscode';
 import type { Fix } from '../../problems/fix';
@@ -27,9 +28,6 @@ const fixAllKind = () => vscode.CodeActionKind.SourceFixAll.append('swarmscope')
 const patience = 8_000;
 /** The editor also asks after each keystroke, and no search may compete with the preview of that edit. */
 const pauseAfterTyping = 500;
-
-const pause = (milliseconds: number) =>
-  new Promise<undefined>((done) => setTimeout(() => done(undefined), milliseconds));
 
 export class StackQuickFixes implements vscode.CodeActionProvider {
   constructor(private readonly checks: StackDiagnostics) {}
@@ -105,10 +103,10 @@ export class StackQuickFixes implements vscode.CodeActionProvider {
     if (searches.length === 0) return [];
 
     const { version } = document;
-    if (context?.triggerKind === vscode.CodeActionTriggerKind.Automatic) await pause(pauseAfterTyping);
+    if (context?.triggerKind === vscode.CodeActionTriggerKind.Automatic) await delay(pauseAfterTyping);
     if (document.version !== version) return [];
 
-    const late = pause(patience);
+    const late = delay(patience);
     const found = await Promise.all(searches.map((search) => Promise.race([search(), late])));
     const distinct = new Map(found.flatMap((offer) => (offer ? [[offer.title, offer] as const] : [])));
     const offers: Offer[] = [];
@@ -157,7 +155,7 @@ async function restoreWithoutTrial(
 
   const workspaceFolder = vscode.workspace.getWorkspaceFolder(uri)?.uri.fsPath;
   const found = trials.run('restoreFromHead', fileProblem, document.getText(), workspaceFolder);
-  return (await Promise.race([found.catch(() => undefined), pause(patience)])) ?? [];
+  return (await Promise.race([found.catch(() => undefined), delay(patience)])) ?? [];
 }
 
 async function offerFixes(

@@ -1,3 +1,4 @@
+import { debounce } from 'es-toolkit/function';
 import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
 import { joinDescription } from '../../views/model/rows/rows';
@@ -25,7 +26,10 @@ export class ServicesView implements vscode.Disposable {
   readonly #disposables: vscode.Disposable[];
   #progress = '';
   #moment: string | undefined;
-  #holdTimer: ReturnType<typeof setTimeout> | undefined;
+  readonly #releaseLater = debounce(() => {
+    this.source.isHeld = false;
+    this.tree.refresh();
+  }, holdTime);
 
   constructor(
     private readonly app: App,
@@ -94,7 +98,7 @@ export class ServicesView implements vscode.Disposable {
   }
 
   dispose(): void {
-    clearTimeout(this.#holdTimer);
+    this.#releaseLater.cancel();
     for (const disposable of this.#disposables) disposable.dispose();
   }
 
@@ -121,11 +125,7 @@ export class ServicesView implements vscode.Disposable {
 
   #hold(): void {
     this.source.isHeld = true;
-    clearTimeout(this.#holdTimer);
-    this.#holdTimer = setTimeout(() => {
-      this.source.isHeld = false;
-      this.tree.refresh();
-    }, holdTime);
+    this.#releaseLater();
   }
 
   #showState(): void {

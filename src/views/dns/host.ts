@@ -1,3 +1,4 @@
+import { batched } from '../batched';
 import { messageOf } from '../../api/errors';
 import { quoteIfNeeded } from '../../formats/words';
 import type { LiveConnections } from '../connections/live-connections';
@@ -58,7 +59,7 @@ export class DnsHost {
   /** The container that the panel sends its queries from. */
   #lastAsker: LastAsker | undefined;
   #running: AbortController | undefined;
-  #refresh: ReturnType<typeof setTimeout> | undefined;
+  readonly #sendStateSoon = batched(() => this.#sendState(), 250);
   #everywhere: AnswerTable | undefined;
   #watch: NameWatch | undefined;
   /** The history index of the displayed answer. */
@@ -114,8 +115,7 @@ export class DnsHost {
 
   /** Cancels all queries and watches before another cluster is shown. */
   leave(): void {
-    clearTimeout(this.#refresh);
-    this.#refresh = undefined;
+    this.#sendStateSoon.cancel();
     this.#running?.abort();
     this.#unwatch();
     this.#bringToFront(0);
@@ -530,11 +530,7 @@ export class DnsHost {
   }
 
   #refreshSoon(): void {
-    if (!this.#environment.visible) return;
-    this.#refresh ??= setTimeout(() => {
-      this.#refresh = undefined;
-      void this.#sendState();
-    }, 250);
+    if (this.#environment.visible) this.#sendStateSoon();
   }
 
   async #sendState(): Promise<void> {

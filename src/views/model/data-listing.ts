@@ -1,3 +1,4 @@
+import { batched } from '../batched';
 import { isEqual } from 'es-toolkit/predicate';
 import type { EngineClient } from '../../client/engine-client';
 import { isRecord } from '../../formats/collections';
@@ -19,7 +20,7 @@ export interface DataObject extends RowObject {
 const anonymousName = /^[0-9a-f]{64}$/;
 
 /** Events within this many wall milliseconds share one listing. */
-const debounce = 200;
+const batchDelay = 200;
 
 /** The swarm's secrets and configs, and the volumes of the connected node. Nothing is listed before the first `read`. */
 export class DataListing {
@@ -29,7 +30,7 @@ export class DataListing {
   /** Grows with each listing that differs from the one before. */
   revision = 0;
   #objects: readonly DataObject[] = [];
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #readSoon = batched(() => this.read(), batchDelay);
   #begun = 0;
   /** The sequence number of the newest outdated listing. Results with this or a lower number are ignored. */
   #taken = 0;
@@ -74,16 +75,11 @@ export class DataListing {
 
   /** Schedules a new listing, because objects may have changed. */
   touch(): void {
-    if (this.#begun === 0) return;
-    this.#timer ??= setTimeout(() => {
-      this.#timer = undefined;
-      void this.read();
-    }, debounce);
+    if (this.#begun > 0) this.#readSoon();
   }
 
   clear(): void {
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
+    this.#readSoon.cancel();
     this.#taken = this.#begun;
     this.isRead = false;
     this.#objects = [];

@@ -1,3 +1,4 @@
+import { batched } from '../batched';
 import { EngineApiError } from '../../client/transport';
 import { attachmentsOf, stackOf } from '../../observation/observation';
 import type { TriedConnection } from '../../trials/connections/connection';
@@ -74,7 +75,7 @@ export class TopologyHost {
   #ready = false;
   /** The number of messages that the webview hasn't acknowledged yet. */
   #inFlight = 0;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #sendBatch = batched(() => this.#send(), batchDelay);
   #selected = 0;
   /** The ID of the object to select once the webview has it. */
   #wanted: string | undefined;
@@ -109,7 +110,7 @@ export class TopologyHost {
   }
 
   dispose(): void {
-    clearTimeout(this.#timer);
+    this.#sendBatch.cancel();
     this.#stop();
     this.#stopMap();
     this.#missing.dispose();
@@ -135,11 +136,7 @@ export class TopologyHost {
 
   /** Schedules sending the pending changes as one batch. */
   sendSoon(): void {
-    if (!this.#ready || !this.#environment.visible) return;
-    this.#timer ??= setTimeout(() => {
-      this.#timer = undefined;
-      this.#send();
-    }, batchDelay);
+    if (this.#ready && this.#environment.visible) this.#sendBatch();
   }
 
   /** Sends the full state to a newly loaded webview. */

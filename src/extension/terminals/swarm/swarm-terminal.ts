@@ -1,3 +1,4 @@
+import { throttle } from 'es-toolkit/function';
 import * as vscode from 'vscode';
 import { shownPath } from '../../../client/user-files/node/disk';
 import type { History } from '../../../simulation/unix/line-editor/history';
@@ -30,7 +31,8 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
   readonly #close = new vscode.EventEmitter<number | undefined>();
   readonly onDidClose = this.#close.event;
   #text = '';
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  /** Flushes the first output at once, so that keys echo without delay, and batches what follows. */
+  readonly #flushSoon = throttle(() => this.#flush(), outputDelay);
   #size: vscode.TerminalDimensions | undefined;
   #session: Session | undefined;
   /** The input that was typed before the shell started. */
@@ -123,7 +125,7 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
     this.#closed = true;
     for (const subscription of this.#listening) subscription.dispose();
     this.#session?.close();
-    clearTimeout(this.#timer);
+    this.#flushSoon.cancel();
   }
 
   /** Runs a command as if it were typed, once the shell is idle, and returns its exit status. */
@@ -133,13 +135,7 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
 
   #show(text: string): void {
     this.#text += text;
-    // Flush the first output at once, so that keys echo without delay, and batch what follows.
-    if (this.#timer) return;
-    this.#flush();
-    this.#timer = setTimeout(() => {
-      this.#timer = undefined;
-      this.#flush();
-    }, outputDelay);
+    this.#flushSoon();
   }
 
   #flush(): void {

@@ -1,5 +1,6 @@
 /** Animates task changes in the diagram, and announces them in a line below it. */
 
+import { batched } from '../../batched';
 import { element, say } from '../../webview/dom';
 import type { TaskEvent } from '../model/task-events';
 import { describeEvents, TaskEventTracker } from '../model/task-events';
@@ -14,8 +15,11 @@ export class ActivityLine {
   readonly #canvas: TopologyCanvas;
   readonly #line = element('story');
   readonly #tracker = new TaskEventTracker();
-  #pending: TaskEvent[] = [];
-  #timer: number | undefined;
+  readonly #pending: TaskEvent[] = [];
+  readonly #announceSoon = batched(() => {
+    const lines = describeEvents(this.#graph(), this.#pending.splice(0), say);
+    this.write(lines.slice(-3).join(' '));
+  }, batchDelay);
 
   constructor(graph: () => TopologyGraph, canvas: TopologyCanvas) {
     this.#graph = graph;
@@ -56,12 +60,6 @@ export class ActivityLine {
   #announce(events: readonly TaskEvent[]): void {
     if (events.length === 0) return;
     this.#pending.push(...events);
-    if (this.#timer !== undefined) return;
-    this.#timer = window.setTimeout(() => {
-      this.#timer = undefined;
-      const lines = describeEvents(this.#graph(), this.#pending, say);
-      this.#pending = [];
-      this.write(lines.slice(-3).join(' '));
-    }, batchDelay);
+    this.#announceSoon();
   }
 }

@@ -1,5 +1,6 @@
 /** The topology's webview. It passes the host's changes to the diagram, the tables and the details pane. */
 
+import { batched } from '../../batched';
 import { serviceBoxID } from '../../../trials/connections/map/connection-map';
 import { applyStrings, element, say, showOutage, showReal } from '../../webview/dom';
 import { networkID } from '../map/networks';
@@ -46,7 +47,7 @@ let isViewChosen = vscode.getState()?.view !== undefined;
 let servicesByName = new Map<string, ServiceItem>();
 let details: Details | undefined;
 let path: Path | undefined;
-let tableTimer: number | undefined;
+const updateTablesSoon = batched(updateTables, tableInterval);
 /** The key of the last search match, after which the search continues. */
 let lastFound = 0;
 
@@ -231,13 +232,8 @@ function press(button: HTMLButtonElement): void {
   search();
 }
 
-function updateTablesSoon(): void {
-  tableTimer ??= window.setTimeout(updateTables, tableInterval);
-}
-
 function updateTables(): void {
-  clearTimeout(tableTimer);
-  tableTimer = undefined;
+  updateTablesSoon.cancel();
   if (!begun) return; // The translated texts arrive with the first message, so wait for it.
   const { finder: fits, selected } = canvas.showing;
   let [matches, troubled] = [0, 0];

@@ -1,5 +1,6 @@
 /** The buttons that repair connections. The host searches for a repair only after the page has drawn its place. */
 
+import { batched } from '../../batched';
 import { make, say } from '../../webview/dom';
 import type { FromPage, ShownRepair } from '../protocol';
 
@@ -11,7 +12,11 @@ export class MapRepairs {
   readonly #answers = new Map<number, ShownRepair | null>();
   readonly #asked = new Set<number>();
   #unsent: number[] = [];
-  #timer: number | undefined;
+  readonly #sendSoon = batched(() => {
+    // The host starts the first wish at once, and then takes the latest first.
+    const [first, ...others] = this.#unsent.splice(0);
+    for (const one of [first ?? [], others.reverse()].flat()) this.send({ kind: 'findRepair', id: one });
+  }, askDelay);
   /** False if the host has no repairs, or if the map is old. */
   isOffering = false;
 
@@ -19,8 +24,7 @@ export class MapRepairs {
 
   /** Forgets the repairs of the last map. */
   reset(isOffering: boolean): void {
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
+    this.#sendSoon.cancel();
     this.isOffering = isOffering;
     this.#unsent = [];
     this.#answers.clear();
@@ -44,12 +48,7 @@ export class MapRepairs {
 
     this.#asked.add(id);
     this.#unsent.push(id);
-    this.#timer ??= window.setTimeout(() => {
-      this.#timer = undefined;
-      // The host starts the first wish at once, and then takes the latest first.
-      const [first, ...others] = this.#unsent.splice(0);
-      for (const one of [first ?? [], others.reverse()].flat()) this.send({ kind: 'findRepair', id: one });
-    }, askDelay);
+    this.#sendSoon();
   }
 
   /** Returns the element that shows a connection's repair as soon as the host has found it. */

@@ -1,5 +1,7 @@
 /** The view Connections. It joins the map's model with its picture, its legend and the details pane. */
 
+import { debounce } from 'es-toolkit/function';
+import { batched } from '../../batched';
 import type { ArrowStatus, MapService, ServiceState } from '../../../trials/connections/map/connection-map';
 import { statusOf } from '../../../trials/connections/map/connection-map';
 import { element, say } from '../../webview/dom';
@@ -95,8 +97,7 @@ export class MapView {
   #hasHostDetails = false;
   #hasBegun = false;
   #fadeTimer: number | undefined;
-  #resizeTimer: number | undefined;
-  #timer: number | undefined;
+  readonly drawSoon = batched(() => this.draw(), drawDelay);
 
   constructor(options: MapViewOptions) {
     this.#options = options;
@@ -107,10 +108,10 @@ export class MapView {
     });
     for (const node of [document.documentElement, document.body])
       themes.observe(node, { attributeFilter: ['style', 'class'] });
-    window.addEventListener('resize', () => {
-      clearTimeout(this.#resizeTimer);
-      this.#resizeTimer = window.setTimeout(() => this.#fitWindow(), drawDelay);
-    });
+    window.addEventListener(
+      'resize',
+      debounce(() => this.#fitWindow(), drawDelay),
+    );
 
     element('details-map').addEventListener('click', ({ target }) => {
       const { item, declaration, action } = (target as HTMLElement).dataset;
@@ -369,13 +370,8 @@ export class MapView {
     return format === 'svg' ? pictureSvg(picture, say('viewConnections'), font) : pngOf(picture, font);
   }
 
-  drawSoon(): void {
-    this.#timer ??= window.setTimeout(() => this.draw(), drawDelay);
-  }
-
   draw(): void {
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
+    this.drawSoon.cancel();
     if (this.stage.scroller.hidden || !this.#hasBegun) return;
 
     this.#showProblems();
