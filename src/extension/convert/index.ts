@@ -1,3 +1,4 @@
+import { VirtualDocuments } from '../documents/virtual-documents';
 import * as vscode from 'vscode';
 import { findComposeFile } from '../../from-compose/compose-file';
 import { t } from '../../views/model/l10n';
@@ -51,11 +52,15 @@ async function chooseComposeFile(): Promise<vscode.Uri | undefined> {
 export function registerConvert({ context, log }: App): void {
   /** The Markdown of each conversion's page, by the address of its stack file. */
   const pages = new Map<string, string>();
-  const changed = new vscode.EventEmitter<vscode.Uri>();
+  const documents = new VirtualDocuments(
+    context,
+    pageScheme,
+    ({ query }) => pages.get(query) ?? t('Convert the Compose file again to see the steps.'),
+  );
   const publish = (stackFile: vscode.Uri, markdown: string) => {
     const page = vscode.Uri.from({ scheme: pageScheme, path: `/${t('Steps')}.md`, query: stackFile.path });
     pages.set(page.query, markdown);
-    changed.fire(page);
+    documents.reload(page);
     return page;
   };
 
@@ -71,13 +76,7 @@ export function registerConvert({ context, log }: App): void {
   };
 
   context.subscriptions.push(
-    changed,
     vscode.commands.registerCommand('swarmscope.convertComposeFile', run),
     vscode.languages.registerCodeLensProvider(['yaml', 'dockercompose'], { provideCodeLenses }),
-    vscode.workspace.registerTextDocumentContentProvider(pageScheme, {
-      onDidChange: changed.event,
-      provideTextDocumentContent: ({ query }) =>
-        pages.get(query) ?? t('Convert the Compose file again to see the steps.'),
-    }),
   );
 }

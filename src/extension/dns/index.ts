@@ -25,7 +25,6 @@ function readTarget(value: unknown): OpenTarget {
 export function registerDns(context: vscode.ExtensionContext, app: App): void {
   const panel = new DnsPanel(app);
   context.subscriptions.push(
-    panel,
     vscode.window.registerWebviewViewProvider(DnsPanel.viewType, panel, {
       webviewOptions: { retainContextWhenHidden: true },
     }),

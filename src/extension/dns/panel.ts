@@ -13,11 +13,10 @@ import { followOutage } from '../ui/outage';
 import { showPage } from '../ui/webview-page';
 import { realSwarm } from './real';
 
-export class DnsPanel implements vscode.WebviewViewProvider, vscode.Disposable {
+export class DnsPanel implements vscode.WebviewViewProvider {
   static readonly viewType = 'swarmscope.dns';
   readonly host: DnsHost;
   readonly #app: App;
-  readonly #disposables: vscode.Disposable[];
   /** The view, once its page has sent a message. */
   #view: vscode.WebviewView | undefined;
 
@@ -57,7 +56,8 @@ export class DnsPanel implements vscode.WebviewViewProvider, vscode.Disposable {
       run: async (command, row) =>
         vscode.commands.executeCommand(`swarmscope.${command}`, { webview: DnsPanel.viewType, row }),
     });
-    this.#disposables = [
+    app.context.subscriptions.push(
+      { dispose: () => this.host.leave() },
       // During an outage, don't report changes to `DnsHost`, so that a watched name causes no further requests.
       {
         dispose: app.model.onDidChange(
@@ -70,12 +70,7 @@ export class DnsPanel implements vscode.WebviewViewProvider, vscode.Disposable {
         real = undefined;
         this.host.leave();
       }),
-    ];
-  }
-
-  dispose(): void {
-    this.host.leave();
-    for (const disposable of this.#disposables) disposable.dispose();
+    );
   }
 
   resolveWebviewView(view: vscode.WebviewView): void {

@@ -1,3 +1,5 @@
+import { messageOf } from '../../api/errors';
+import { VirtualDocuments } from './virtual-documents';
 import * as vscode from 'vscode';
 import type { TaskExplanation } from '../../api';
 import { readObservation } from '../../diagnosis';
@@ -9,29 +11,24 @@ import type { App } from '../app';
 const SCHEME = 'swarmscope-why';
 
 /** Provides read-only Markdown pages that explain a task's placement, and refreshes them when the task changes. */
-export class ExplanationDocuments implements vscode.TextDocumentContentProvider, vscode.Disposable {
+export class ExplanationDocuments {
   readonly #app: App;
-  readonly #changed = new vscode.EventEmitter<vscode.Uri>();
-  readonly onDidChange = this.#changed.event;
-  readonly #stop: () => void;
+  readonly #documents: VirtualDocuments;
 
   constructor(app: App) {
     this.#app = app;
-    this.#stop = app.model.onDidChange((change) => {
-      for (const { uri } of vscode.workspace.textDocuments) {
-        if (uri.scheme === SCHEME && change.tasks.has(uri.query)) this.#changed.fire(uri);
-      }
-    });
-    app.context.subscriptions.push(this, vscode.workspace.registerTextDocumentContentProvider(SCHEME, this));
+    this.#documents = new VirtualDocuments(app.context, SCHEME, (uri) => this.#render(uri));
+    const stop = app.model.onDidChange(({ tasks }) => this.#documents.reloadOpen(({ query }) => tasks.has(query)));
+    app.context.subscriptions.push({ dispose: stop });
   }
 
-  async provideTextDocumentContent(uri: vscode.Uri): Promise<string> {
+  async #render(uri: vscode.Uri): Promise<string> {
     await this.#app.start();
     const name = uri.path.replace(/^\/|\.md$/g, '');
     try {
       return explanationPage(name, await this.explain(uri.query), this.#app.real !== undefined);
     } catch (error) {
-      return `${escapeMarkdown(error instanceof Error ? error.message : String(error))}\n`;
+      return `${escapeMarkdown(messageOf(error))}\n`;
     }
   }
 
@@ -48,17 +45,12 @@ export class ExplanationDocuments implements vscode.TextDocumentContentProvider,
   /** Opens a task's page, as a Markdown preview if the editor has one. */
   async show(id: string, name: string): Promise<void> {
     const uri = vscode.Uri.from({ scheme: SCHEME, path: `/${name.replaceAll('/', '_')}.md`, query: id });
-    this.#changed.fire(uri);
+    this.#documents.reload(uri);
     await vscode.workspace.openTextDocument(uri);
     try {
       await vscode.commands.executeCommand('markdown.showPreview', uri);
     } catch {
       await vscode.window.showTextDocument(uri, { preview: true });
     }
-  }
-
-  dispose(): void {
-    this.#stop();
-    this.#changed.dispose();
   }
 }

@@ -1,3 +1,5 @@
+import { messageOf } from '../../api/errors';
+import { VirtualDocuments } from './virtual-documents';
 import * as vscode from 'vscode';
 import { stringifyApiJson } from '../../api/exact-integers';
 import type { Change } from '../../views/model/cluster-state';
@@ -15,26 +17,24 @@ export function inspectUri({ type, id, name }: RowObject): vscode.Uri {
  * Provides read-only JSON documents of nodes, services, tasks, networks and containers, and refreshes them when the
  * object changes.
  */
-export class InspectDocuments implements vscode.TextDocumentContentProvider, vscode.Disposable {
+export class InspectDocuments {
   readonly #app: App;
-  readonly #changed = new vscode.EventEmitter<vscode.Uri>();
-  readonly onDidChange = this.#changed.event;
-  readonly #stop: () => void;
 
   constructor(app: App) {
     this.#app = app;
-    this.#stop = app.model.onDidChange((change) => this.#refresh(change));
-    app.context.subscriptions.push(this, vscode.workspace.registerTextDocumentContentProvider(SCHEME, this));
+    const documents = new VirtualDocuments(app.context, SCHEME, (uri) => this.#render(uri));
+    const stop = app.model.onDidChange((change) => documents.reloadOpen((uri) => mayHaveChanged(uri, change)));
+    app.context.subscriptions.push({ dispose: stop });
   }
 
-  async provideTextDocumentContent(uri: vscode.Uri): Promise<string> {
+  async #render(uri: vscode.Uri): Promise<string> {
     const { type, id } = parse(uri);
     await this.#app.start();
     try {
       return `${stringifyApiJson(await this.read(type, id), 2)}\n`;
     } catch (error) {
       // The object is gone or the engine refused: show the engine's error as the document.
-      return `${JSON.stringify({ message: error instanceof Error ? error.message : String(error) }, undefined, 2)}\n`;
+      return `${JSON.stringify({ message: messageOf(error) }, undefined, 2)}\n`;
     }
   }
 
@@ -53,20 +53,11 @@ export class InspectDocuments implements vscode.TextDocumentContentProvider, vsc
         return client[`${type}s`].inspect(id);
     }
   }
+}
 
-  dispose(): void {
-    this.#stop();
-    this.#changed.dispose();
-  }
-
-  #refresh(change: Change): void {
-    for (const document of vscode.workspace.textDocuments) {
-      if (document.uri.scheme !== SCHEME) continue;
-      const { type, id } = parse(document.uri);
-      if (type === 'container' || (isDataType(type) ? change.clock : change[`${type}s` as const].has(id)))
-        this.#changed.fire(document.uri);
-    }
-  }
+function mayHaveChanged(uri: vscode.Uri, change: Change): boolean {
+  const { type, id } = parse(uri);
+  return type === 'container' || (isDataType(type) ? change.clock : change[`${type}s` as const].has(id));
 }
 
 function parse(uri: vscode.Uri): { readonly type: ObjectType; readonly id: string } {

@@ -14,12 +14,10 @@ const READ_DELAY = 60;
 const kindsWithPlace = new Set<LabFault['kind']>(['cut', 'partition', 'packet loss']);
 
 /** The tree of active faults, which is visible while there are any. Each row can be healed. */
-export class FaultList implements vscode.TreeDataProvider<LabFault>, vscode.Disposable {
+export class FaultList implements vscode.TreeDataProvider<LabFault> {
   readonly #app: App;
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onDidChangeTreeData = this.#changed.event;
-  readonly #view: vscode.TreeView<LabFault>;
-  readonly #disposables: vscode.Disposable[];
   #faults: readonly LabFault[] = [];
   /** The names of containers with faults, by ID. They are kept after a container is gone. */
   readonly #names = new Map<string, string>();
@@ -27,9 +25,15 @@ export class FaultList implements vscode.TreeDataProvider<LabFault>, vscode.Disp
 
   constructor(app: App) {
     this.#app = app;
-    this.#view = vscode.window.createTreeView('swarmscope.faults', { treeDataProvider: this });
+    const view = vscode.window.createTreeView('swarmscope.faults', { treeDataProvider: this });
     const stop = app.model.onDidChange(() => this.#readSoon());
-    this.#disposables = [this.#changed, this.#view, { dispose: stop }, app.onDidChangeLab(() => this.#readSoon())];
+    app.context.subscriptions.push(
+      this.#changed,
+      view,
+      { dispose: stop },
+      app.onDidChangeLab(() => this.#readSoon()),
+      { dispose: this.#readLater.cancel },
+    );
   }
 
   get faults(): readonly LabFault[] {
@@ -84,10 +88,5 @@ export class FaultList implements vscode.TreeDataProvider<LabFault>, vscode.Disp
 
   #readSoon(): void {
     if (this.#app.model.state === 'running') this.#readLater();
-  }
-
-  dispose(): void {
-    this.#readLater.cancel();
-    for (const disposable of this.#disposables) disposable.dispose();
   }
 }

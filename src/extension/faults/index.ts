@@ -116,7 +116,6 @@ const listFaultCommands = (): FaultCommand[] => [
 /** Registers the Faults view and the commands that inject and heal faults. A program passes a fault's request body. */
 export function registerFaults(app: App): { readonly faults: readonly LabFault[] } {
   const list = new FaultList(app);
-  app.context.subscriptions.push(list);
 
   const add = async (request: LabFaultRequest, notifies: boolean): Promise<LabFault> => {
     const fault = await app.session.clientForCommand().lab.addFault(request);

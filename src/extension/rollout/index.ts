@@ -15,7 +15,6 @@ export function registerRollout(app: App): void {
     panel.onDidDispose(() => banner.dispose());
     return new RolloutPanel(app, updates, panel, readSavedState(kept));
   });
-  app.context.subscriptions.push(updates);
   registerAll(app, [
     {
       id: 'showRollout',

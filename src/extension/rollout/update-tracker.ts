@@ -1,4 +1,4 @@
-import type * as vscode from 'vscode';
+import { isUpdating } from '../../observation/observation';
 import type { Service } from '../../api';
 import { t } from '../../views/model/l10n';
 import { nodeName } from '../../views/model/rows/task-rows';
@@ -14,30 +14,23 @@ const maxRecorded = 50;
 const startTimeout = 5_000;
 const startInterval = 100;
 
-const isUpdating = ({ UpdateStatus }: Service): boolean =>
-  /^(updating|rollback_started)$/.test(UpdateStatus?.State ?? '');
-
 /** Records updates as they happen, for later viewing, and shows running ones in the status bar. */
-export class UpdateTracker implements vscode.Disposable {
+export class UpdateTracker {
   readonly #app: App;
   readonly #recorders = new Map<string, UpdateRecorder>();
-  readonly #disposables: vscode.Disposable[];
   #course = '';
 
   constructor(app: App) {
     this.#app = app;
-    this.#disposables = [
-      {
-        dispose: app.model.onDidChange((change) => {
-          this.#forgetOtherCourse();
-          for (const id of change.services) {
-            const service = app.model.objects.services.get(id);
-            if (service?.UpdateStatus && (isUpdating(service) || this.#recorders.has(id))) this.#record(service);
-          }
-          this.#show();
-        }),
-      },
-    ];
+    const stop = app.model.onDidChange((change) => {
+      this.#forgetOtherCourse();
+      for (const id of change.services) {
+        const service = app.model.objects.services.get(id);
+        if (service?.UpdateStatus && (isUpdating(service) || this.#recorders.has(id))) this.#record(service);
+      }
+      this.#show();
+    });
+    app.context.subscriptions.push({ dispose: stop });
   }
 
   /** Returns the history of a service's running or last update, if it had one. */
@@ -99,9 +92,5 @@ export class UpdateTracker implements vscode.Disposable {
         },
       },
     );
-  }
-
-  dispose(): void {
-    for (const disposable of this.#disposables) disposable.dispose();
   }
 }

@@ -1,3 +1,4 @@
+import { VirtualDocuments } from '../documents/virtual-documents';
 import * as vscode from 'vscode';
 import { withoutCredentials } from '../../formats/credentials';
 import { exportFile } from '../../stack/export/export-stack';
@@ -7,21 +8,14 @@ import { exportedScheme } from '../stack-files/documents';
 import { eachSecond } from '../ui/each-second';
 
 /** Provides the YAML of running stacks, read-only and without credentials. It follows the swarm while it is visible. */
-export class RunningStacks implements vscode.TextDocumentContentProvider {
-  readonly #changed = new vscode.EventEmitter<vscode.Uri>();
-  readonly onDidChange = this.#changed.event;
-
+export class RunningStacks {
   constructor(private readonly app: App) {
+    const documents = new VirtualDocuments(app.context, exportedScheme, (uri) => this.#render(uri));
     const refresh = eachSecond(() => {
       for (const { document } of vscode.window.visibleTextEditors)
-        if (document.uri.scheme === exportedScheme) this.#changed.fire(document.uri);
+        if (document.uri.scheme === exportedScheme) documents.reload(document.uri);
     });
-    app.context.subscriptions.push(
-      this.#changed,
-      app.onDidChange(refresh),
-      vscode.window.onDidChangeVisibleTextEditors(refresh),
-      vscode.workspace.registerTextDocumentContentProvider(exportedScheme, this),
-    );
+    app.context.subscriptions.push(app.onDidChange(refresh), vscode.window.onDidChangeVisibleTextEditors(refresh));
   }
 
   /** An empty name stands for the services outside any stack. */
@@ -30,7 +24,7 @@ export class RunningStacks implements vscode.TextDocumentContentProvider {
     return vscode.workspace.openTextDocument(vscode.Uri.from({ scheme: exportedScheme, path, query: stack }));
   }
 
-  async provideTextDocumentContent({ query: stack }: vscode.Uri): Promise<string> {
+  async #render({ query: stack }: vscode.Uri): Promise<string> {
     await this.app.start();
     const { objects } = this.app.model;
     const cluster = { services: objects.services.values(), networks: objects.networks.values() };

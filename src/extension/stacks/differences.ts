@@ -1,3 +1,4 @@
+import { VirtualDocuments } from '../documents/virtual-documents';
 import * as vscode from 'vscode';
 import { runningText } from '../../stack/compare/running-text';
 import { readCluster } from '../../stack/snapshot/read-swarm';
@@ -11,16 +12,16 @@ import { chooseStack } from './choose-stack';
 import { baseName, loadDeployable, throwRefusal } from './files';
 
 /** Shows a diff between a stack file and the same file with the deployed values. */
-export class StackDifferences implements vscode.TextDocumentContentProvider, vscode.Disposable {
+export class StackDifferences {
   readonly #texts = new Map<string, string>();
-  readonly #changed = new vscode.EventEmitter<vscode.Uri>();
-  readonly onDidChange = this.#changed.event;
-  readonly #provider = vscode.workspace.registerTextDocumentContentProvider(runningScheme, this);
+  readonly #running: VirtualDocuments;
 
   constructor(
     private readonly app: App,
     private readonly documents: StackDocuments,
-  ) {}
+  ) {
+    this.#running = new VirtualDocuments(app.context, runningScheme, (uri) => this.#texts.get(uri.toString()) ?? '');
+  }
 
   /**
    * Shows the diff and returns the file with the deployed values, or undefined if nothing differs. A program passes `{
@@ -44,18 +45,9 @@ export class StackDifferences implements vscode.TextDocumentContentProvider, vsc
     // Keep the file's path, because its extension selects the language.
     const running = vscode.Uri.from({ scheme: runningScheme, path: file.path, query: stack });
     this.#texts.set(running.toString(), text);
-    this.#changed.fire(running);
+    this.#running.reload(running);
     const title = t('{0}: deployed stack ↔ stack file', baseName(file));
     await vscode.commands.executeCommand('vscode.diff', running, file, title);
     return text;
-  }
-
-  provideTextDocumentContent(uri: vscode.Uri): string {
-    return this.#texts.get(uri.toString()) ?? '';
-  }
-
-  dispose(): void {
-    this.#provider.dispose();
-    this.#changed.dispose();
   }
 }

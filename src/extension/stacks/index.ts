@@ -84,7 +84,6 @@ export function registerStacks(app: App, documents: StackDocuments): void {
   };
   context.subscriptions.push(
     plans,
-    differences,
     releases,
     new StackLenses(app, documents),
     command('deployStack', (call) => deployOrUpdate(app, documents, call)),

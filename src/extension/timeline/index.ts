@@ -17,7 +17,6 @@ import { redo, undo, undoButton } from './undo';
 export function registerTimeline(app: App): void {
   const panel = new TimelinePanel(app);
   app.context.subscriptions.push(
-    panel,
     showTravelProgress(app),
     vscode.window.registerWebviewViewProvider(TimelinePanel.viewType, panel, {
       webviewOptions: { retainContextWhenHidden: false },

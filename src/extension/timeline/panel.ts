@@ -7,12 +7,11 @@ import type { App } from '../app';
 import { showError } from '../ui/errors';
 import { showPage } from '../ui/webview-page';
 
-export class TimelinePanel implements vscode.WebviewViewProvider, vscode.Disposable {
+export class TimelinePanel implements vscode.WebviewViewProvider {
   static readonly viewType = 'swarmscope.timeline';
   readonly #app: App;
   readonly #host: TimelineHost;
   #view: vscode.WebviewView | undefined;
-  readonly #stop: vscode.Disposable;
 
   constructor(app: App) {
     this.#app = app;
@@ -26,12 +25,10 @@ export class TimelinePanel implements vscode.WebviewViewProvider, vscode.Disposa
       },
       post: (message) => void this.#view?.webview.postMessage(message),
     });
-    this.#stop = app.onDidChangeLab(() => this.#host.refreshSoon());
-  }
-
-  dispose(): void {
-    this.#host.dispose();
-    this.#stop.dispose();
+    app.context.subscriptions.push(
+      this.#host,
+      app.onDidChangeLab(() => this.#host.refreshSoon()),
+    );
   }
 
   resolveWebviewView(view: vscode.WebviewView): void {

@@ -35,7 +35,6 @@ export function registerTrees(app: App, { names }: StackDocuments): (view: TreeN
       : trees[type === 'node' ? 'nodes' : 'networks'].reveal([`${type}:${id}`]);
   context.subscriptions.push(
     clicks,
-    services,
     ...Object.values(trees),
     names.onDidChange(() => {
       trees.stacks.refresh();

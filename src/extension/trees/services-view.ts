@@ -20,10 +20,9 @@ const flatKey = 'swarmscope.servicesFlat';
  */
 const holdTime = 8_000;
 
-export class ServicesView implements vscode.Disposable {
+export class ServicesView {
   readonly source: ServiceTree;
   readonly tree: ClusterTree;
-  readonly #disposables: vscode.Disposable[];
   #progress = '';
   #moment: string | undefined;
   readonly #releaseLater = debounce(() => {
@@ -47,7 +46,8 @@ export class ServicesView implements vscode.Disposable {
       this.#progress = text;
       this.#showState();
     });
-    this.#disposables = [
+    app.context.subscriptions.push(
+      { dispose: this.#releaseLater.cancel },
       this.tree,
       view.onDidChangeSelection(({ selection }) => selection.length > 0 && hold()),
       view.onDidCollapseElement(hold),
@@ -62,7 +62,7 @@ export class ServicesView implements vscode.Disposable {
           this.#showState();
         }),
       },
-    ];
+    );
   }
 
   get commands(): Command[] {
@@ -95,11 +95,6 @@ export class ServicesView implements vscode.Disposable {
   tidy(): void {
     this.source.tidy();
     this.tree.refresh();
-  }
-
-  dispose(): void {
-    this.#releaseLater.cancel();
-    for (const disposable of this.#disposables) disposable.dispose();
   }
 
   async #goTo(input: CommandInput): Promise<{ service: string } | undefined> {
