@@ -1,3 +1,4 @@
+import { isRecord } from '../../formats/collections';
 import * as vscode from 'vscode';
 import { findMissingQuietFlag } from '../../terminal/aliases/mistake';
 import { t } from '../../views/model/l10n';
@@ -20,10 +21,7 @@ interface AliasArguments {
 }
 
 function read(argument: unknown): AliasArguments {
-  const { shell, names } = (typeof argument === 'object' && argument !== null ? argument : {}) as Record<
-    string,
-    unknown
-  >;
+  const { shell, names } = isRecord(argument) ? argument : {};
   return {
     shell: shells.find((known) => known === shell),
     names: Array.isArray(names) ? names.filter((name): name is string => typeof name === 'string') : undefined,

@@ -1,8 +1,8 @@
+import { profileFor } from '../../api';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { copiedFrom } from '../cluster/copy-mark';
-import { profileOf } from '../cluster/profile';
 import { timers } from '../cluster/simulation';
 import { trials } from '../thread/trials';
 import { returnButton } from '../timeline/undo';
@@ -20,7 +20,7 @@ async function openCopy(
   const title = t('Creating a simulated copy of {0}. The real swarm isn’t changed.', name);
   const copy = await notifyProgress({ title, cancellable: true }, async (_, signal) => {
     const cluster = await readCluster(app.client);
-    const profile = await profileOf(app.client);
+    const profile = profileFor(cluster.engine);
     const made = await trials.run('copySwarm', { cluster, profile, host: timers, signal });
     return signal.aborted ? undefined : made;
   });

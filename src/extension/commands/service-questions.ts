@@ -1,3 +1,4 @@
+import { isEncrypted } from '../../observation/observation';
 import type { NetworkResource, ServiceSpec } from '../../api';
 import { shownText } from '../../formats/credentials';
 import { checkServiceName } from '../../views/model/forms/checks';
@@ -13,7 +14,7 @@ import {
 import type { Mode } from '../../views/model/forms/spec';
 import { emptyService, isGlobal, replaceNetworks, replicas, withMode } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
-import { isEncrypted, subnetOf } from '../../views/model/rows/network-rows';
+import { subnetOf } from '../../views/model/rows/network-rows';
 import { joinDescription } from '../../views/model/rows/rows';
 import { networkName } from '../../views/model/rows/service-rows';
 import type { App } from '../app';

@@ -1,3 +1,4 @@
+import { profileFor } from '../../api';
 import { lookUpInTasks } from '../../diagnosis/probe/ask';
 import { LeftBehind, probeImage } from '../../diagnosis/probe/temporary';
 import { readCluster } from '../../stack/snapshot/read-swarm';
@@ -5,7 +6,6 @@ import type { RealSwarm } from '../../views/dns/real';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { askingEngines } from '../cluster/node-engines';
-import { profileOf } from '../cluster/profile';
 import { timers } from '../cluster/simulation';
 import { trials } from '../thread/trials';
 import { confirm } from '../ui/buttons';
@@ -19,8 +19,8 @@ export function realSwarm(app: App, name: string): RealSwarm {
   return {
     name,
     async expect(questions, signal) {
-      const client = app.session.clientForCommand();
-      const [cluster, profile] = await Promise.all([readCluster(client), profileOf(client)]);
+      const cluster = await readCluster(app.session.clientForCommand());
+      const profile = profileFor(cluster.engine);
       return trials.run('expectedAnswers', { cluster, profile, host: timers, signal, questions });
     },
     async ask(questions, options) {

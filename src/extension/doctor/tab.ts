@@ -1,3 +1,4 @@
+import { profileFor } from '../../api';
 import * as vscode from 'vscode';
 import { readObservation } from '../../diagnosis';
 import type { ProbeResult } from '../../diagnosis/probe/probe';
@@ -16,7 +17,6 @@ import { t } from '../../views/model/l10n';
 import { pageHtml } from '../../views/page-html';
 import type { App } from '../app';
 import { askForJump } from '../cluster/node-engines';
-import { profileOf } from '../cluster/profile';
 import { timers } from '../cluster/simulation';
 import { remedyCommand } from '../commands/remedies';
 import { htmlText } from '../stacks/model/html';
@@ -173,11 +173,11 @@ export class DoctorTab implements Tab {
 
   async #whatIf(signal: AbortSignal): Promise<WhatIf> {
     const { client, real } = this.app;
-    const [cluster, profile, state] = await Promise.all([
+    const [cluster, state] = await Promise.all([
       readCluster(client),
-      profileOf(client),
       real === undefined ? client.lab.state() : undefined,
     ]);
+    const profile = profileFor(cluster.engine);
     const known = { ...cluster, nodeVolumes: this.#results?.swarm.nodeVolumes };
     return trials.run('whatIf', { cluster: known, profile, state, host: timers, signal, progress: this.#progress });
   }

@@ -59,11 +59,15 @@ export async function askImage(app: App): Promise<string | undefined> {
   return typed?.trim() || undefined;
 }
 
-export async function askContainer(app: App): Promise<{ readonly id: string; readonly name: string } | undefined> {
+export async function runningContainerItems(app: App) {
   const containers = (await app.client.lab.containers()).filter(({ state }) => state === 'running');
-  const items = containers
+  return containers
     .map(({ id, name, node, image }) => ({ label: name, description: `${node} · ${image}`, id, name }))
     .sort((a, b) => byName(a.label, b.label));
+}
+
+export async function askContainer(app: App): Promise<{ readonly id: string; readonly name: string } | undefined> {
+  const items = await runningContainerItems(app);
   if (items.length > 0) return vscode.window.showQuickPick(items, { placeHolder: t('Choose a container') });
   void notify('information', t('No container is running.'));
   return undefined;

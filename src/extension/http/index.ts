@@ -1,8 +1,8 @@
+import { runningContainerItems } from '../faults/questions';
 import * as vscode from 'vscode';
 import type { LabHttpRequest } from '../../api';
 import { parseUrl } from '../../simulation/unix/programs/http/http-client';
 import { t } from '../../views/model/l10n';
-import { byName } from '../../views/model/rows/rows';
 import type { App } from '../app';
 import type { CommandInput } from '../commands/command';
 import { registerAll } from '../commands/command';
@@ -51,10 +51,7 @@ export function registerHttp(app: App): void {
 async function askSender(app: App, { row }: CommandInput): Promise<Sender | undefined> {
   if (row?.containerID !== undefined) return { id: row.containerID, name: row.name };
   const outside = { label: t('From outside the swarm'), description: '', id: '', name: '' };
-  const containers = (await app.client.lab.containers())
-    .filter(({ state }) => state === 'running')
-    .map(({ id, name, node, image }) => ({ label: name, description: `${node} · ${image}`, id, name }))
-    .sort((a, b) => byName(a.label, b.label));
+  const containers = await runningContainerItems(app);
   return vscode.window.showQuickPick([outside, ...containers], { placeHolder: t('Choose the sender of the request') });
 }
 

@@ -1,3 +1,4 @@
+import { isText, isRecord } from '../../formats/collections';
 import type { KnobName, Knobs } from './model/knob-names';
 import { knobNames } from './model/knob-names';
 import type { RolloutChart } from './model/rollout-chart';
@@ -19,7 +20,7 @@ export interface SavedState {
 
 export function readSavedState(value: unknown): SavedState | undefined {
   const { service, view, form } = (value ?? {}) as Record<string, unknown>;
-  if (typeof service !== 'string' || service.length > 100) return undefined;
+  if (!isText(service, 100)) return undefined;
   return { service, view: view === 'past' ? 'past' : 'plan', form: form === 'table' ? 'table' : 'picture' };
 }
 
@@ -89,17 +90,14 @@ export type FromPage =
 
 /** Validates a message from the page. Returns undefined if it is invalid. */
 export function readFromPage(message: unknown): FromPage | undefined {
-  if (typeof message !== 'object' || message === null) return undefined;
-  const { kind, side, asked, knobs, fails } = message as Record<string, unknown>;
+  if (!isRecord(message)) return undefined;
+  const { kind, at, side, asked, knobs, fails } = message;
   if (kind === 'ready' || kind === 'rollback') return { kind };
-  if (kind === 'past') {
-    const { at } = message as Record<string, unknown>;
-    return typeof at === 'string' && at.length <= 40 ? { kind, at } : { kind };
-  }
+  if (kind === 'past') return isText(at, 40) ? { kind, at } : { kind };
   if (kind !== 'try' && kind !== 'apply' && kind !== 'keep' && kind !== 'copy') return undefined;
   if ((side !== 0 && side !== 1) || typeof asked !== 'number' || typeof fails !== 'boolean') return undefined;
-  if (typeof knobs !== 'object' || knobs === null) return undefined;
-  const texts = knobNames.map((name) => [name, (knobs as Record<string, unknown>)[name]] as const);
-  if (!texts.every(([, text]) => typeof text === 'string' && text.length <= 500)) return undefined;
+  if (!isRecord(knobs)) return undefined;
+  const texts = knobNames.map((name) => [name, knobs[name]] as const);
+  if (!texts.every(([, text]) => isText(text, 500))) return undefined;
   return { kind, side, asked, fails, knobs: Object.fromEntries(texts) as unknown as Knobs };
 }

@@ -1,3 +1,4 @@
+import { htmlText } from '../stacks/model/html';
 import type { LabTimeline, Node, Service } from '../../api';
 import { t } from '../../views/model/l10n';
 import { modeOf } from '../../views/model/rows/service-rows';
@@ -21,7 +22,7 @@ function html(strings: TemplateStringsArray, ...values: readonly (string | numbe
   const safe = (value: (typeof values)[number]): string => {
     if (value instanceof Html) return value.text;
     if (Array.isArray(value)) return value.map(safe).join('\n');
-    return String(value).replace(/[&<>"']/g, (char) => `&#${char.charCodeAt(0)};`);
+    return htmlText(String(value));
   };
   return new Html(strings.map((part, index) => part + (index < values.length ? safe(values[index]!) : '')).join(''));
 }

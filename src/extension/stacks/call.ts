@@ -1,3 +1,4 @@
+import { isRecord } from '../../formats/collections';
 import * as vscode from 'vscode';
 import { TreeElement } from '../../views/model/rows/row-tree';
 import { stackNameOfRow } from '../../views/model/rows/stack-rows';
@@ -25,10 +26,8 @@ export interface StackCall {
 export function readCall(argument: unknown): StackCall {
   if (argument instanceof vscode.Uri) return { file: argument, isProgram: false };
   if (argument instanceof TreeElement) return { stack: stackNameOfRow(argument.row), isProgram: false };
-  if (typeof argument !== 'object' || argument === null) return { isProgram: false };
-  const { file, stack, prune, wait, asks, withRegistryAuth, allowUnset, isForShownSwarm } = argument as Readonly<
-    Record<string, unknown>
-  >;
+  if (!isRecord(argument)) return { isProgram: false };
+  const { file, stack, prune, wait, asks, withRegistryAuth, allowUnset, isForShownSwarm } = argument;
   return {
     ...(typeof file === 'string' && { file: file.includes('://') ? vscode.Uri.parse(file) : vscode.Uri.file(file) }),
     ...(typeof stack === 'string' && { stack }),

@@ -1,3 +1,4 @@
+import { profileFor } from '../../api';
 import path from 'node:path';
 import { isEqual } from 'es-toolkit/predicate';
 import * as vscode from 'vscode';
@@ -18,7 +19,6 @@ import { readCluster } from '../../stack/snapshot/read-swarm';
 import { readClusterForTrial } from '../../trials/connections/manager/read';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
-import { profileOf } from '../cluster/profile';
 import { openReal } from '../cluster/real';
 import { workspaceProjects } from '../stack-files/projects';
 import type { SwarmIdentity } from '../stack-files/variables';
@@ -149,14 +149,12 @@ export async function planCluster(app: App, asks: boolean, chosen: ChosenStack):
     client.engines = open.engines;
     return await act(client);
   };
-  const [cluster, profile] = await withReadOnlyClient((client) =>
-    Promise.all([readClusterForTrial(client, [chosen.stack]), profileOf(client)]),
-  );
+  const cluster = await withReadOnlyClient((client) => readClusterForTrial(client, [chosen.stack]));
   return {
     name,
     swarm: realSwarmIdentity(name),
     cluster,
-    profile,
+    profile: profileFor(cluster.engine),
     ask: (config) => withReadOnlyClient((client) => queryRegistries(client, config, cluster)),
   };
 }
@@ -175,7 +173,7 @@ async function activeCluster(app: App, chosen: ChosenStack): Promise<PlanCluster
   const swarm = currentSwarm(app);
   // An exact copy of a simulated swarm has the manager's files itself.
   const cluster = await (real === undefined ? readCluster(client) : readClusterForTrial(client, [chosen.stack]));
-  const profile = await profileOf(client);
+  const profile = profileFor(cluster.engine);
   if (real === undefined) return { swarm, cluster, profile, state: await client.lab.state() };
   return { swarm, cluster, profile };
 }

@@ -1,3 +1,4 @@
+import { isText, isRecord } from '../../formats/collections';
 import type { LabAddress } from '../../api';
 import type { NetworkStep } from '../../problems/fix';
 import type { ClientCache } from './model/client-cache';
@@ -245,14 +246,10 @@ export type FromPage =
   | { readonly kind: 'cancel' }
   | { readonly kind: 'clear' };
 
-function isText(value: unknown, longest: number): value is string {
-  return typeof value === 'string' && value.length <= longest;
-}
-
 /** Validates a message from the webview. Returns undefined if it is invalid. */
 export function readFromPage(message: unknown): FromPage | undefined {
-  if (typeof message !== 'object' || message === null) return undefined;
-  const { kind, from, question, id, label, index, name } = message as Record<string, unknown>;
+  if (!isRecord(message)) return undefined;
+  const { kind, from, question, id, label, index, name } = message;
   if (kind === 'ready' || kind === 'cancel' || kind === 'clear' || kind === 'unwatch') return { kind };
   if (kind === 'start') return { kind };
   if (kind === 'select' && isText(from, 200)) return { kind, from };
@@ -270,8 +267,8 @@ export function readFromPage(message: unknown): FromPage | undefined {
 
 /** Validates a query from the webview, a command or the stored history. Returns undefined if it is invalid. */
 export function readQuestion(value: unknown): Question | undefined {
-  if (typeof value !== 'object' || value === null) return undefined;
-  const { from, name, type = 'A', times = 1, cache = 'none' } = value as Record<string, unknown>;
+  if (!isRecord(value)) return undefined;
+  const { from, name, type = 'A', times = 1, cache = 'none' } = value;
   if (!isText(from, 200) || !isText(name, 300) || !isText(type, 20)) return undefined;
   if (typeof times !== 'number' || !Number.isInteger(times) || times < 1 || times > maxQueries) return undefined;
   const kept = clientCaches.find((known) => known === cache);

@@ -1,3 +1,4 @@
+import { isRunning } from '../../observation/observation';
 import type { DnsRcode, LabDnsResponse } from '../../api';
 import { EngineApiError } from '../../client/transport';
 import type { DnsQuestion, LookupOptions } from '../../diagnosis/probe/ask';
@@ -8,7 +9,6 @@ import { containerName, nodeName } from '../model/rows/task-rows';
 import type { ExpectedAnswer } from './model/difference';
 import { judgeRealAnswer } from './model/difference';
 import { questionName } from './model/dig';
-import { isRunning } from './model/directory';
 import { dnsOutcome } from './model/distribution';
 import type { QueryContext } from './model/explanation';
 import { explainDnsReply } from './model/explanation';

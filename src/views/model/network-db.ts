@@ -70,7 +70,7 @@ export function compareNetworkDbs(nodes: readonly NodeDatabase[]): ComparedNetwo
     const members = nodes.map((_, index) => [...rows.values()].some((row) => row[index] !== undefined));
     const entries = [...rows]
       .map(([key, known]) => entryOf(key, known, members))
-      .sort((a, b) => order(a.service, b.service) || order(a.name, b.name) || order(a.key, b.key));
+      .sort((a, b) => byName(a.service, b.service) || byName(a.name, b.name) || byName(a.key, b.key));
     return { id, members, entries };
   });
 }
@@ -91,9 +91,6 @@ function entryOf(key: string, known: readonly (KnownEntry | undefined)[], member
     differs: versions.size > 1,
   };
 }
-
-const collator = new Intl.Collator('en', { numeric: true });
-const order = (a: string, b: string): number => collator.compare(a, b);
 
 const globalTaskIDs = /(?:\.[0-9a-z]{25}){2}$/;
 const taskID = /\.[0-9a-z]{25}$/;

@@ -1,3 +1,4 @@
+import { isText, isRecord } from '../../formats/collections';
 import type { Column } from './model/axis';
 
 /** Messages between the timeline's webview and its host. `readFromPage` validates the webview's messages. */
@@ -70,17 +71,16 @@ export type FromPage =
 
 /** Validates a message from the webview. Returns undefined if it is invalid. */
 export function readFromPage(message: unknown): FromPage | undefined {
-  if (typeof message !== 'object' || message === null) return undefined;
-  const { kind, time, moment, speed, on, id, branch } = message as Record<string, unknown>;
+  if (!isRecord(message)) return undefined;
+  const { kind, time, moment, speed, on, id, branch } = message;
   const known = plain.find((candidate) => candidate === kind);
   if (known) return { kind: known };
-  const text = (value: unknown): value is string => typeof value === 'string' && value.length <= 100;
   if (kind === 'go' && typeof time === 'number' && Number.isFinite(time) && Math.abs(time) < 8e15)
     return { kind, time };
-  if (kind === 'moment' && text(moment)) return { kind, moment };
+  if (kind === 'moment' && isText(moment, 100)) return { kind, moment };
   if (kind === 'speed' && typeof speed === 'number' && speed >= 0 && speed <= 100_000) return { kind, speed };
   if (kind === 'detail' && typeof on === 'boolean') return { kind, on };
   if (kind === 'show' && typeof id === 'number') return { kind, id };
-  if (kind === 'return' && text(branch)) return { kind, branch };
+  if (kind === 'return' && isText(branch, 100)) return { kind, branch };
   return undefined;
 }

@@ -1,3 +1,4 @@
+import { delay } from 'es-toolkit/promise';
 import type { LabClock } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { readMoment, writeMoment } from '../../simulation/engine/past/moment';
@@ -144,7 +145,7 @@ export class TimeTravel {
           session.moment = arrived;
           throw error;
         }
-        if (!abort.signal.aborted) await waitBriefly(this.#loadFully(moment, abort.signal));
+        if (!abort.signal.aborted) await Promise.race([this.#loadFully(moment, abort.signal), delay(loadTimeout)]);
       }
       arrived = moment;
     }
@@ -305,16 +306,6 @@ export class TimeTravel {
   #notify(): void {
     for (const listener of [...this.#listeners]) listener();
   }
-}
-
-/** Waits for a promise, but at most for `loadTimeout`. */
-async function waitBriefly(end: Promise<void>): Promise<void> {
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  const enough = new Promise<void>((resolve) => {
-    timer = setTimeout(resolve, loadTimeout);
-  });
-  await Promise.race([end, enough]);
-  clearTimeout(timer);
 }
 
 function timeOf(moment: string): number {

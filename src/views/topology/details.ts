@@ -1,14 +1,14 @@
 import type { ContainerSummary, Node, Service, Task } from '../../api';
 import { isTerminal } from '../../api';
 import { capitalized } from '../../formats/words';
-import { stateSince } from '../../observation/observation';
+import { isEncrypted, stateSince } from '../../observation/observation';
 import { formatDateTime } from '../model/age';
 import { assumedImageAdvice } from '../model/assumed-images';
 import type { ClusterModel } from '../model/cluster-model';
 import { formatPorts } from '../model/forms/ports';
 import { t } from '../model/l10n';
 import { resourceFacts } from '../model/resources';
-import { isEncrypted, subnetOf } from '../model/rows/network-rows';
+import { subnetOf } from '../model/rows/network-rows';
 import { hostname } from '../model/rows/node-rows';
 import type { Row } from '../model/rows/rows';
 import { modeOf, networkName, replicasOf } from '../model/rows/service-rows';

@@ -1,3 +1,4 @@
+import { isText, isRecord } from '../../formats/collections';
 import type { MapConnection, MapService } from '../../trials/connections/map/connection-map';
 import type { Cause } from '../dns/protocol';
 import type { NetworkItem, NodeItem, ServiceItem } from './model/items';
@@ -196,17 +197,10 @@ function isKey(value: unknown): value is number {
   return typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < 2 ** 31;
 }
 
-function isText(value: unknown, longest: number): value is string {
-  return typeof value === 'string' && value.length <= longest;
-}
-
 /** Validates a message from the webview. Returns undefined if it is invalid. */
 export function readFromPage(message: unknown): FromPage | undefined {
-  if (typeof message !== 'object' || message === null) return undefined;
-  const { kind, id, key, action, on, service, network, from, question, format, data } = message as Record<
-    string,
-    unknown
-  >;
+  if (!isRecord(message)) return undefined;
+  const { kind, id, key, action, on, service, network, from, question, format, data } = message;
   switch (kind) {
     case 'ready':
     case 'taken':

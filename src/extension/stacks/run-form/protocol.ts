@@ -1,3 +1,5 @@
+import { isRecord } from '../../../formats/collections';
+
 /** Messages between the *Run It Here* form and the extension. `readFromPage` validates the page's messages. */
 
 export interface Field {
@@ -39,10 +41,10 @@ export const stackNamePattern = /^[a-zA-Z0-9](?:[-\w]*[a-zA-Z0-9])?$/;
 
 /** Validates a message from the page. Returns undefined if it is invalid. */
 export function readFromPage(message: unknown): FromPage | undefined {
-  if (typeof message !== 'object' || message === null) return undefined;
-  const { kind, stack, values } = message as Record<string, unknown>;
+  if (!isRecord(message)) return undefined;
+  const { kind, stack, values } = message;
   if (kind === 'ready' || kind === 'cancel') return { kind };
-  if (kind !== 'run' || typeof values !== 'object' || values === null) return undefined;
+  if (kind !== 'run' || !isRecord(values)) return undefined;
   if (stack !== undefined && (typeof stack !== 'string' || !stackNamePattern.test(stack))) return undefined;
   const texts = Object.entries(values).filter((entry): entry is [string, string] => typeof entry[1] === 'string');
   return { kind, stack, values: Object.fromEntries(texts) };

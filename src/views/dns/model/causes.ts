@@ -1,5 +1,6 @@
 /** Explains why a DNS name doesn't resolve, and offers a fix for each cause. */
 
+import { isRunning } from '../../../observation/observation';
 import type { Service, Trouble } from '../../../api';
 import { closestSpelling } from '../../../formats/spelling';
 import { shortList } from '../../../observation/swarm-problem';
@@ -12,7 +13,6 @@ import { t } from '../../model/l10n';
 import { isByDesign, troubleText } from '../../model/trouble-text';
 import type { Asker, Cause, Fix } from '../protocol';
 import type { Directory } from './directory';
-import { isRunning } from './directory';
 import type { UnreachedName } from './join-fix';
 import { proposeJoin } from './join-fix';
 import { describeOutcome, findMapCause } from './map-cause';

@@ -1,3 +1,4 @@
+import { isRunning } from '../../../observation/observation';
 import ipaddr from 'ipaddr.js';
 import type { NetworkResource, Service, Task } from '../../../api';
 import { isTerminal } from '../../../api';
@@ -20,8 +21,6 @@ export interface Owner {
   readonly service: Service;
   readonly network: string;
 }
-
-export const isRunning = (task: Task): boolean => task.DesiredState === 'running' && task.Status.State === 'running';
 
 /** What the panel knows besides the swarm's objects and containers. */
 interface Surroundings {

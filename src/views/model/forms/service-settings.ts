@@ -1,3 +1,4 @@
+import { withTask } from '../../../stack/deploy/image';
 import type { ContainerSpec, HealthConfig, Resources, ServiceSpec, TaskSpec, UpdateConfig } from '../../../api';
 import { formatDuration, parseDuration } from '../../../formats/duration';
 import { formatCpus, formatSize, parseCpus, parseSize } from '../../../formats/size';
@@ -55,12 +56,8 @@ function withTag(image: string): string {
 
 export const serviceContainerSpec = (spec: ServiceSpec): ContainerSpec => spec.TaskTemplate.ContainerSpec ?? {};
 
-function task(spec: ServiceSpec, change: Partial<TaskSpec>): ServiceSpec {
-  return { ...spec, TaskTemplate: { ...spec.TaskTemplate, ...change } };
-}
-
 export function withContainerFields(spec: ServiceSpec, change: Partial<ContainerSpec>): ServiceSpec {
-  return task(spec, { ContainerSpec: { ...serviceContainerSpec(spec), ...change } });
+  return withTask(spec, { ContainerSpec: { ...serviceContainerSpec(spec), ...change } });
 }
 
 /**
@@ -79,7 +76,7 @@ function resource(
 ): ServiceSpec {
   const { [field]: _old, ...others } = spec.TaskTemplate.Resources?.[kind] ?? {};
   const resources = { ...others, ...(value > 0 && { [field]: value }) };
-  return task(spec, { Resources: { ...spec.TaskTemplate.Resources, [kind]: resources } });
+  return withTask(spec, { Resources: { ...spec.TaskTemplate.Resources, [kind]: resources } });
 }
 
 function cpus(key: string, title: () => string, kind: 'Reservations' | 'Limits'): Setting {
@@ -284,7 +281,8 @@ export const moreSettings: readonly Setting[] = [
     prompt: () => t('Placement constraints, separated by commas, such as node.role==worker, node.labels.disk!=slow'),
     read: (spec) => (spec.TaskTemplate.Placement?.Constraints ?? []).join(', '),
     check: checkConstraints,
-    write: (text, spec) => task(spec, { Placement: { ...spec.TaskTemplate.Placement, Constraints: splitList(text) } }),
+    write: (text, spec) =>
+      withTask(spec, { Placement: { ...spec.TaskTemplate.Placement, Constraints: splitList(text) } }),
     blame: /constraint|key '|value '/,
   },
   {
@@ -295,7 +293,7 @@ export const moreSettings: readonly Setting[] = [
     appliesTo: isReplicated,
     read: (spec) => String(spec.TaskTemplate.Placement?.MaxReplicas ?? 0),
     check: (text) => checkCount()(text),
-    write: (text, spec) => task(spec, { Placement: { ...spec.TaskTemplate.Placement, MaxReplicas: Number(text) } }),
+    write: (text, spec) => withTask(spec, { Placement: { ...spec.TaskTemplate.Placement, MaxReplicas: Number(text) } }),
   },
   memory('reserveMemory', () => t('Reserve memory'), 'Reservations'),
   cpus('reserveCpu', () => t('Reserve CPU'), 'Reservations'),
@@ -371,7 +369,7 @@ export const moreSettings: readonly Setting[] = [
     read: (spec) => spec.TaskTemplate.RestartPolicy?.Condition || 'any',
     check: () => undefined,
     write: (text, spec) =>
-      task(spec, {
+      withTask(spec, {
         RestartPolicy: { ...spec.TaskTemplate.RestartPolicy, Condition: text as 'any' | 'on-failure' | 'none' },
       }),
   },
@@ -384,7 +382,7 @@ export const moreSettings: readonly Setting[] = [
     check: checkDuration('TaskSpec: restart-delay cannot be negative') satisfies Check,
     write: (text, spec) => {
       const { Delay: _old, ...policy } = spec.TaskTemplate.RestartPolicy ?? {};
-      return task(spec, { RestartPolicy: { ...policy, ...(text !== '' && { Delay: parseDuration(text) }) } });
+      return withTask(spec, { RestartPolicy: { ...policy, ...(text !== '' && { Delay: parseDuration(text) }) } });
     },
     blame: /restart-delay/,
   },

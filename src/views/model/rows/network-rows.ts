@@ -1,3 +1,4 @@
+import { isEncrypted } from '../../../observation/observation';
 import type { NetworkResource, Service, Task } from '../../../api';
 import { capitalized } from '../../../formats/words';
 import { shortList } from '../../../observation/swarm-problem';
@@ -263,10 +264,6 @@ function traitOf(network: NetworkResource): string | undefined {
   if (network.Ingress) return t('routing mesh');
   if (isEncrypted(network)) return t('encrypted');
   return network.Internal ? t('internal') : undefined;
-}
-
-export function isEncrypted(network: NetworkResource): boolean {
-  return network.Options?.encrypted !== undefined;
 }
 
 export function subnetOf(network: NetworkResource): string {

@@ -1,3 +1,4 @@
+import { overlaps } from '../picture/arrangement';
 import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { inVariable } from '../../../formats/place';
@@ -11,7 +12,6 @@ import { layOutMap } from './layout';
 import { MapHost } from './map-host';
 import { MapModel } from './map-model';
 import { networkID, partOnNetwork } from './networks';
-import { overlaps } from './place';
 import { connectionProblems } from './problems';
 import { estimateWidth, placeTags } from './sizes';
 import { staticMapSvg } from './static-map';

@@ -1,4 +1,5 @@
 // Turns ranks into pixels. An arrow runs straight through each rank and bends only between ranks, so it hits no box.
+import { overlaps } from '../picture/arrangement';
 import type { Arrow } from '../../../trials/connections/map/connection-map';
 import type { Rect } from '../picture/arrangement';
 import type { FoldedBox, FoldedMap } from './fold';
@@ -198,9 +199,6 @@ class Placer {
     return { ...label, before: [...points.slice(0, cut), centre], after: [centre, ...points.slice(cut)] };
   }
 }
-
-export const overlaps = (a: Rect, b: Rect): boolean =>
-  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
 export function boundsOf(rects: readonly Rect[]): Rect {
   const x = rects.reduce((least, rect) => Math.min(least, rect.x), Infinity);

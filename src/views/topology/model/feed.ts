@@ -1,3 +1,4 @@
+import { isEncrypted } from '../../../observation/observation';
 import type { NetworkResource, Node, Service, Task } from '../../../api';
 import { formatMessage } from '../../../formats/message';
 import { shortList } from '../../../observation/swarm-problem';
@@ -6,7 +7,7 @@ import type { ClusterModel } from '../../model/cluster-model';
 import type { Change, ClusterState } from '../../model/cluster-state';
 import { t } from '../../model/l10n';
 import { nodeReservations } from '../../model/resources';
-import { isEncrypted, subnetOf } from '../../model/rows/network-rows';
+import { subnetOf } from '../../model/rows/network-rows';
 import { hostname, shortImage } from '../../model/rows/node-rows';
 import type { ObjectType } from '../../model/rows/rows';
 import { isAllCompleted, modeOf } from '../../model/rows/service-rows';
