@@ -1,5 +1,5 @@
-import { batched } from '../views/batched';
 import * as vscode from 'vscode';
+import { batched } from '../views/batched';
 import type { ClusterModel } from '../views/model/cluster-model';
 import { t } from '../views/model/l10n';
 import { nameObjects } from '../views/model/name-objects';

@@ -1,5 +1,5 @@
-import { isRecord } from '../../formats/collections';
 import * as vscode from 'vscode';
+import { isRecord } from '../../formats/collections';
 import { findMissingQuietFlag } from '../../terminal/aliases/mistake';
 import { t } from '../../views/model/l10n';
 import { joinDescription } from '../../views/model/rows/rows';

@@ -1,6 +1,6 @@
-import { isEncrypted } from '../../observation/observation';
 import type { NetworkResource, ServiceSpec } from '../../api';
 import { shownText } from '../../formats/credentials';
+import { isEncrypted } from '../../observation/observation';
 import { checkServiceName } from '../../views/model/forms/checks';
 import { commonNetwork } from '../../views/model/forms/new-service';
 import type { Setting, SettingGroup } from '../../views/model/forms/service-settings';

@@ -1,8 +1,8 @@
-import { VirtualDocuments } from '../documents/virtual-documents';
 import * as vscode from 'vscode';
 import { findComposeFile } from '../../from-compose/compose-file';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
+import { VirtualDocuments } from '../documents/virtual-documents';
 import { composeFileName } from '../manifest/compose-file-name';
 import { readCall } from '../stacks/call';
 import { baseName } from '../stacks/files';

@@ -1,5 +1,5 @@
-import { profileFor } from '../../api';
 import * as vscode from 'vscode';
+import { profileFor } from '../../api';
 import { readObservation } from '../../diagnosis';
 import type { ProbeResult } from '../../diagnosis/probe/probe';
 import { announcementOf, planProbe, probe, probeableNetworks } from '../../diagnosis/probe/probe';

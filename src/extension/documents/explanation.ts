@@ -1,12 +1,12 @@
-import { messageOf } from '../../api/errors';
-import { VirtualDocuments } from './virtual-documents';
 import * as vscode from 'vscode';
 import type { TaskExplanation } from '../../api';
+import { messageOf } from '../../api/errors';
 import { readObservation } from '../../diagnosis';
 import { explainTask } from '../../diagnosis/explain';
 import { explanationPage } from '../../views/model/explain';
 import { escapeMarkdown } from '../../views/model/markdown';
 import type { App } from '../app';
+import { VirtualDocuments } from './virtual-documents';
 
 const SCHEME = 'swarmscope-why';
 

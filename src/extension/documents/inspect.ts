@@ -1,11 +1,11 @@
-import { messageOf } from '../../api/errors';
-import { VirtualDocuments } from './virtual-documents';
 import * as vscode from 'vscode';
+import { messageOf } from '../../api/errors';
 import { stringifyApiJson } from '../../api/exact-integers';
 import type { Change } from '../../views/model/cluster-state';
 import { isDataType } from '../../views/model/data-listing';
 import type { ObjectType, RowObject } from '../../views/model/rows/rows';
 import type { App } from '../app';
+import { VirtualDocuments } from './virtual-documents';
 
 const SCHEME = 'swarmscope-inspect';
 

@@ -1,10 +1,10 @@
-import { messageOf } from '../../api/errors';
-import { VirtualDocuments } from './virtual-documents';
-import { batched } from '../../views/batched';
 import * as vscode from 'vscode';
+import { messageOf } from '../../api/errors';
+import { batched } from '../../views/batched';
 import { escapeMarkdown } from '../../views/model/markdown';
 import type { App } from '../app';
 import { isReadingPage, pageEditor } from '../ui/columns';
+import { VirtualDocuments } from './virtual-documents';
 
 /** The time within which changes are batched into one refresh, in milliseconds. */
 const RENDER_DELAY = 200;

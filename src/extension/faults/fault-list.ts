@@ -1,8 +1,8 @@
-import { batched } from '../../views/batched';
 import { isEqual } from 'es-toolkit/predicate';
 import * as vscode from 'vscode';
 import type { LabFault } from '../../api';
 import { describeFault } from '../../trials/exercises/chaos/fault-words';
+import { batched } from '../../views/batched';
 import { editorText } from '../../views/model/editor-text';
 import type { App } from '../app';
 import { faultIcon, faultSince } from './model/fault-text';

@@ -1,4 +1,3 @@
-import { runningContainerItems } from '../faults/questions';
 import * as vscode from 'vscode';
 import type { LabHttpRequest } from '../../api';
 import { parseUrl } from '../../simulation/unix/programs/http/http-client';
@@ -7,6 +6,7 @@ import type { App } from '../app';
 import type { CommandInput } from '../commands/command';
 import { registerAll } from '../commands/command';
 import { MarkdownPages } from '../documents/pages';
+import { runningContainerItems } from '../faults/questions';
 import { httpPage } from './model/page';
 
 interface Sender {

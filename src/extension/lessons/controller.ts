@@ -1,8 +1,8 @@
-import { batched } from '../../views/batched';
 import * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
 import type { CellShell } from '../../terminal/session/cell-shell';
 import { readLesson } from '../../trials/exercises/lesson/read-lesson';
+import { batched } from '../../views/batched';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { lessonLanguage } from '../manifest/lesson-language';

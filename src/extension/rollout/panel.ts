@@ -1,4 +1,3 @@
-import { batched } from '../../views/batched';
 import * as vscode from 'vscode';
 import type { LabServicePast, Service, ServiceSpec } from '../../api';
 import { messageOf } from '../../api/errors';
@@ -6,6 +5,7 @@ import { formatMessage } from '../../formats/message';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { parseTimestamp } from '../../simulation/runtime';
 import type { SentStep } from '../../trials/run/prepared/apply';
+import { batched } from '../../views/batched';
 import { rewordEngineError } from '../../views/model/forms/plain-words';
 import { withForceUpdate } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';

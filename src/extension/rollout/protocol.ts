@@ -1,4 +1,4 @@
-import { isText, isRecord } from '../../formats/collections';
+import { isRecord, isText } from '../../formats/collections';
 import type { KnobName, Knobs } from './model/knob-names';
 import { knobNames } from './model/knob-names';
 import type { RolloutChart } from './model/rollout-chart';

@@ -1,5 +1,5 @@
-import { isUpdating } from '../../observation/observation';
 import type { Service } from '../../api';
+import { isUpdating } from '../../observation/observation';
 import { t } from '../../views/model/l10n';
 import { nodeName } from '../../views/model/rows/task-rows';
 import type { App } from '../app';

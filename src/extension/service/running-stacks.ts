@@ -1,9 +1,9 @@
-import { VirtualDocuments } from '../documents/virtual-documents';
 import * as vscode from 'vscode';
 import { withoutCredentials } from '../../formats/credentials';
 import { exportFile } from '../../stack/export/export-stack';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
+import { VirtualDocuments } from '../documents/virtual-documents';
 import { exportedScheme } from '../stack-files/documents';
 import { eachSecond } from '../ui/each-second';
 

@@ -1,10 +1,10 @@
-import { htmlText } from '../stacks/model/html';
 import type { LabTimeline, Node, Service } from '../../api';
 import { t } from '../../views/model/l10n';
 import { modeOf } from '../../views/model/rows/service-rows';
 import { clockTime } from '../../views/model/status';
 import type { SharedCluster } from '../../views/sharing/file';
 import { eventCauseText, eventSourceText, eventText, eventTone } from '../../views/timeline/model/texts';
+import { htmlText } from '../stacks/model/html';
 
 export interface Summary {
   readonly file: SharedCluster;

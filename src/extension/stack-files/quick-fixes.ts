@@ -1,6 +1,7 @@
 // The one provider of quick fixes for stack files. What repairs a problem comes first, and what hides it comes last.
-import { delay } from 'es-toolkit/promise';
+
 import { partition, uniqBy } from 'es-toolkit/array';
+import { delay } from 'es-toolkit/promise';
 import * as vscode from 'vscode';
 import type { Fix } from '../../problems/fix';
 import { findFileStep } from '../../problems/fix';

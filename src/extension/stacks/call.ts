@@ -1,5 +1,5 @@
-import { isRecord } from '../../formats/collections';
 import * as vscode from 'vscode';
+import { isRecord } from '../../formats/collections';
 import { TreeElement } from '../../views/model/rows/row-tree';
 import { stackNameOfRow } from '../../views/model/rows/stack-rows';
 

@@ -1,9 +1,9 @@
-import { VirtualDocuments } from '../documents/virtual-documents';
 import * as vscode from 'vscode';
 import { runningText } from '../../stack/compare/running-text';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
+import { VirtualDocuments } from '../documents/virtual-documents';
 import type { StackDocuments } from '../stack-files/documents';
 import { runningScheme } from '../stack-files/documents';
 import { notify } from '../ui/notify';

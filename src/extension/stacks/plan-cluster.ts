@@ -1,8 +1,8 @@
-import { profileFor } from '../../api';
 import path from 'node:path';
 import { isEqual } from 'es-toolkit/predicate';
 import * as vscode from 'vscode';
 import type { ProfileName } from '../../api';
+import { profileFor } from '../../api';
 import { EngineClient } from '../../client/engine-client';
 import type { DockerContext } from '../../client/node/docker-contexts';
 import { listDockerContexts } from '../../client/node/docker-contexts';

@@ -1,6 +1,6 @@
-import { batched } from '../batched';
 import { messageOf } from '../../api/errors';
 import { quoteIfNeeded } from '../../formats/words';
+import { batched } from '../batched';
 import type { LiveConnections } from '../connections/live-connections';
 import { engineWords } from '../model/forms/plain-words';
 import { t } from '../model/l10n';

@@ -1,5 +1,5 @@
-import { isText, isRecord } from '../../formats/collections';
 import type { LabAddress } from '../../api';
+import { isRecord, isText } from '../../formats/collections';
 import type { NetworkStep } from '../../problems/fix';
 import type { ClientCache } from './model/client-cache';
 import { clientCaches } from './model/client-cache';

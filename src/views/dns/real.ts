@@ -1,8 +1,8 @@
-import { isRunning } from '../../observation/observation';
 import type { DnsRcode, LabDnsResponse } from '../../api';
 import { EngineApiError } from '../../client/transport';
 import type { DnsQuestion, LookupOptions } from '../../diagnosis/probe/ask';
 import type { RealAnswer } from '../../diagnosis/probe/dns-tools';
+import { isRunning } from '../../observation/observation';
 import type { ClusterModel } from '../model/cluster-model';
 import { t } from '../model/l10n';
 import { containerName, nodeName } from '../model/rows/task-rows';

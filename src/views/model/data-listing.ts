@@ -1,8 +1,8 @@
-import { batched } from '../batched';
 import { isEqual } from 'es-toolkit/predicate';
 import type { EngineClient } from '../../client/engine-client';
 import { isRecord } from '../../formats/collections';
 import { withoutRecords } from '../../stack/releases/labels';
+import { batched } from '../batched';
 import { describeOutage, outageOf } from './connection';
 import type { DataType, RowObject } from './rows/rows';
 import { byName } from './rows/rows';

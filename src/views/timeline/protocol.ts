@@ -1,4 +1,4 @@
-import { isText, isRecord } from '../../formats/collections';
+import { isRecord, isText } from '../../formats/collections';
 import type { Column } from './model/axis';
 
 /** Messages between the timeline's webview and its host. `readFromPage` validates the webview's messages. */

@@ -1,8 +1,8 @@
-import { batched } from '../batched';
 import { EngineApiError } from '../../client/transport';
 import { attachmentsOf, stackOf } from '../../observation/observation';
 import type { TriedConnection } from '../../trials/connections/connection';
 import type { MapService } from '../../trials/connections/map/connection-map';
+import { batched } from '../batched';
 import type { RepairOffers } from '../connections/repair-offers';
 import type { ClusterModel } from '../model/cluster-model';
 import { noChange } from '../model/cluster-state';

@@ -1,4 +1,4 @@
-import { isText, isRecord } from '../../formats/collections';
+import { isRecord, isText } from '../../formats/collections';
 import type { MapConnection, MapService } from '../../trials/connections/map/connection-map';
 import type { Cause } from '../dns/protocol';
 import type { NetworkItem, NodeItem, ServiceItem } from './model/items';

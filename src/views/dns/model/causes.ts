@@ -1,8 +1,8 @@
 /** Explains why a DNS name doesn't resolve, and offers a fix for each cause. */
 
-import { isRunning } from '../../../observation/observation';
 import type { Service, Trouble } from '../../../api';
 import { closestSpelling } from '../../../formats/spelling';
+import { isRunning } from '../../../observation/observation';
 import { shortList } from '../../../observation/swarm-problem';
 import { ownNameTooLate } from '../../../rules/names/own-name-too-late';
 import { gossipPortClosed } from '../../../rules/networks/gossip-port-closed';

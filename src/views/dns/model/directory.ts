@@ -1,7 +1,7 @@
-import { isRunning } from '../../../observation/observation';
 import ipaddr from 'ipaddr.js';
 import type { NetworkResource, Service, Task } from '../../../api';
 import { isTerminal } from '../../../api';
+import { isRunning } from '../../../observation/observation';
 import { addressRecordType, stripPrefixLength } from '../../../simulation/network/address';
 import type { Era } from '../../../simulation/network/eras/era';
 import type { TriedConnection } from '../../../trials/connections/connection';

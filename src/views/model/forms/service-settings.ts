@@ -1,8 +1,8 @@
-import { withTask } from '../../../stack/deploy/image';
-import type { ContainerSpec, HealthConfig, Resources, ServiceSpec, TaskSpec, UpdateConfig } from '../../../api';
+import type { ContainerSpec, HealthConfig, Resources, ServiceSpec, UpdateConfig } from '../../../api';
 import { formatDuration, parseDuration } from '../../../formats/duration';
 import { formatCpus, formatSize, parseCpus, parseSize } from '../../../formats/size';
 import { quoteIfNeeded, splitWords } from '../../../formats/words';
+import { withTask } from '../../../stack/deploy/image';
 import { t } from '../l10n';
 import { termHovers } from '../terms';
 import type { Check } from './checks';

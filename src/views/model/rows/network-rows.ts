@@ -1,6 +1,6 @@
-import { isEncrypted } from '../../../observation/observation';
 import type { NetworkResource, Service, Task } from '../../../api';
 import { capitalized } from '../../../formats/words';
+import { isEncrypted } from '../../../observation/observation';
 import { shortList } from '../../../observation/swarm-problem';
 import type { ClusterModel } from '../cluster-model';
 import { t } from '../l10n';

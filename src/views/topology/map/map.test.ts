@@ -1,4 +1,3 @@
-import { overlaps } from '../picture/arrangement';
 import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { inVariable } from '../../../formats/place';
@@ -6,6 +5,7 @@ import type { Result } from '../../../trials/connections/connection';
 import type { MapService } from '../../../trials/connections/map/connection-map';
 import { connectionMap } from '../../../trials/connections/map/connection-map';
 import type { Rect } from '../picture/arrangement';
+import { overlaps } from '../picture/arrangement';
 import type { ShownConnection, ToPage } from '../protocol';
 import { untriedCode } from '../protocol';
 import { layOutMap } from './layout';

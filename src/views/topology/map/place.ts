@@ -1,7 +1,8 @@
 // Turns ranks into pixels. An arrow runs straight through each rank and bends only between ranks, so it hits no box.
-import { overlaps } from '../picture/arrangement';
+
 import type { Arrow } from '../../../trials/connections/map/connection-map';
 import type { Rect } from '../picture/arrangement';
+import { overlaps } from '../picture/arrangement';
 import type { FoldedBox, FoldedMap } from './fold';
 import type { RankedMap, Spot } from './ranks';
 import { rankMap } from './ranks';

@@ -1,6 +1,6 @@
-import { isEncrypted } from '../../../observation/observation';
 import type { NetworkResource, Node, Service, Task } from '../../../api';
 import { formatMessage } from '../../../formats/message';
+import { isEncrypted } from '../../../observation/observation';
 import { shortList } from '../../../observation/swarm-problem';
 import { stackLabel } from '../../../stack/convert/namespace';
 import type { ClusterModel } from '../../model/cluster-model';

@@ -1,7 +1,7 @@
 /** The topology's webview. It passes the host's changes to the diagram, the tables and the details pane. */
 
-import { batched } from '../../batched';
 import { serviceBoxID } from '../../../trials/connections/map/connection-map';
+import { batched } from '../../batched';
 import { applyStrings, element, say, showOutage, showReal } from '../../webview/dom';
 import { networkID } from '../map/networks';
 import type { ServiceItem } from '../model/items';

@@ -1,9 +1,9 @@
 /** The view Connections. It joins the map's model with its picture, its legend and the details pane. */
 
 import { debounce } from 'es-toolkit/function';
-import { batched } from '../../batched';
 import type { ArrowStatus, MapService, ServiceState } from '../../../trials/connections/map/connection-map';
 import { statusOf } from '../../../trials/connections/map/connection-map';
+import { batched } from '../../batched';
 import { element, say } from '../../webview/dom';
 import type { MapScene } from '../map/draw-map';
 import { drawMap } from '../map/draw-map';
