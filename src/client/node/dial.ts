@@ -1,6 +1,8 @@
 import http from 'node:http';
 import https from 'node:https';
 import type { Duplex } from 'node:stream';
+import { flatHeaders } from '../../simulation/engine/listeners/flat-headers';
+import { drained } from '../../simulation/engine/listeners/raw-connection';
 import type { DialRequest, DialResponse } from '../dial-transport';
 import type { ParsedHost } from './endpoint';
 
@@ -46,13 +48,9 @@ export function dial(
 }
 
 function fromResponse(response: http.IncomingMessage): DialResponse {
-  const headers: Record<string, string> = {};
-  for (const [name, value] of Object.entries(response.headers)) {
-    if (value !== undefined) headers[name] = Array.isArray(value) ? value.join(', ') : value;
-  }
   return {
     status: response.statusCode ?? 0,
-    headers,
+    headers: flatHeaders(response),
     chunks: response as AsyncIterable<Uint8Array>,
     close: () => response.destroy(),
   };
@@ -75,16 +73,4 @@ function fromUpgrade(socket: Duplex, head: Buffer): DialResponse {
     },
     close: () => socket.destroy(),
   };
-}
-
-function drained(socket: Duplex): Promise<void> {
-  if (!socket.writableNeedDrain) return Promise.resolve();
-
-  return new Promise((resolve) => {
-    const done = () => {
-      socket.off('drain', done).off('close', done);
-      resolve();
-    };
-    socket.on('drain', done).on('close', done);
-  });
 }

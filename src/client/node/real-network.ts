@@ -3,6 +3,7 @@ import dns from 'node:dns/promises';
 import http from 'node:http';
 import https from 'node:https';
 import { bytesOf, contentOf } from '../../formats/octets';
+import { flatHeaders } from '../../simulation/engine/listeners/flat-headers';
 import type { HttpOutcome, HttpRequest } from '../../simulation/unix';
 import { headerName } from '../../simulation/unix/programs/http/http-client';
 
@@ -98,9 +99,7 @@ export function sendRealRequest(
       const answer = (): Answer => ({
         ...emptyAnswer,
         status: response.statusCode ?? 0,
-        headers: Object.fromEntries(
-          Object.entries(response.headers).map(([name, value]) => [name, [value].flat().join(', ')]),
-        ),
+        headers: flatHeaders(response),
         spellings: response.rawHeaders.filter((_, at) => at % 2 === 0),
         body: contentOf(Buffer.concat(chunks)),
       });

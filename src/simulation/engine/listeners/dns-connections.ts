@@ -1,5 +1,6 @@
 import type net from 'node:net';
 import type { QueryQueue } from '../dns/query-queue';
+import { drained } from './raw-connection';
 
 /**
  * The timeouts, in milliseconds, for a connection's first query and for each later one, as recorded from a real engine.
@@ -41,77 +42,40 @@ export class DnsConnections {
   }
 
   async #serve(socket: net.Socket): Promise<void> {
-    const reader = new Reader(socket);
-    for (let count = 0; count < mostQuestions; count++) {
-      const message = await reader.next(count === 0 ? firstWait : idleWait);
-      if (!message) break;
+    const endAfter = (milliseconds: number) => setTimeout(() => socket.end(), milliseconds).unref();
+    let timer = endAfter(firstWait);
+    let count = 0;
+
+    for await (const message of messagesOf(socket)) {
+      clearTimeout(timer);
+      if (socket.writableEnded) return;
+
       const reply = await new Promise<Uint8Array | undefined>((resolve) => {
         this.#questions.ask(message, 'tcp', resolve);
       });
       if (socket.destroyed) return;
-      if (!reply) continue;
-      const size = Buffer.from([reply.length >> 8, reply.length & 0xff]);
+      if (reply) socket.write(Buffer.concat([Buffer.from([reply.length >> 8, reply.length & 0xff]), reply]));
+
       // Apply backpressure if the client doesn't read.
-      if (!socket.write(Buffer.concat([size, reply]))) await drained(socket);
+      await drained(socket);
+      if (++count === mostQuestions) break;
+      timer = endAfter(idleWait);
     }
     socket.end();
   }
 }
 
-function drained(socket: net.Socket): Promise<void> {
-  return new Promise((resolve) => {
-    socket.once('drain', resolve);
-    socket.once('close', () => resolve());
-  });
-}
+/** Yields the DNS messages of a connection, without reading further ahead than the next message needs. */
+async function* messagesOf(socket: net.Socket): AsyncGenerator<Uint8Array> {
+  let have = Buffer.alloc(0);
+  for await (const chunk of socket.iterator({ destroyOnReturn: false })) {
+    have = Buffer.concat([have, chunk]);
+    while (have.length >= 2) {
+      const end = 2 + have.readUInt16BE(0);
+      if (have.length < end) break;
 
-/** Reads DNS messages from a connection, without reading further ahead than the next message needs. */
-class Reader {
-  readonly #socket: net.Socket;
-  #have = Buffer.alloc(0);
-
-  constructor(socket: net.Socket) {
-    this.#socket = socket;
-    socket.pause();
-  }
-
-  /** Returns the next message, or undefined on a timeout or when the client has closed. */
-  async next(milliseconds: number): Promise<Uint8Array | undefined> {
-    const deadline = performance.now() + milliseconds;
-    for (;;) {
-      if (this.#have.length >= 2) {
-        const end = 2 + this.#have.readUInt16BE(0);
-        if (this.#have.length >= end) {
-          const message = Uint8Array.from(this.#have.subarray(2, end));
-          this.#have = this.#have.subarray(end);
-          return message;
-        }
-      }
-      const chunk = await this.#chunk(deadline - performance.now());
-      if (!chunk) return undefined;
-      this.#have = Buffer.concat([this.#have, chunk]);
+      yield Uint8Array.from(have.subarray(2, end));
+      have = have.subarray(end);
     }
-  }
-
-  #chunk(milliseconds: number): Promise<Buffer | undefined> {
-    const socket = this.#socket;
-    if (socket.destroyed || socket.readableEnded || milliseconds <= 0) return Promise.resolve(undefined);
-    return new Promise((resolve) => {
-      const done = (chunk: Buffer | undefined) => {
-        clearTimeout(timer);
-        socket.pause();
-        socket.off('data', onData);
-        socket.off('end', onEnd);
-        socket.off('close', onEnd);
-        resolve(chunk);
-      };
-      const onData = (chunk: Buffer) => done(chunk);
-      const onEnd = () => done(undefined);
-      const timer = setTimeout(onEnd, milliseconds);
-      socket.on('data', onData);
-      socket.on('end', onEnd);
-      socket.on('close', onEnd);
-      socket.resume();
-    });
   }
 }

@@ -1,5 +1,7 @@
 import dgram from 'node:dgram';
+import { once } from 'node:events';
 import net from 'node:net';
+import { joinHostPort } from '../../../formats/host-port';
 import type { QueryQueue } from '../dns/query-queue';
 import type { DnsAddress, DnsListener, DnsOpener } from '../dns/resolvers';
 import { DnsConnections } from './dns-connections';
@@ -29,10 +31,10 @@ export async function listenDns(questions: QueryQueue, address: DnsAddress, call
     const { port } = udp.address();
     const connections = new DnsConnections(questions);
     try {
-      const tcp = await listenTcp({ ...address, port }, connections);
+      const tcp = net.createServer((socket) => connections.add(socket));
+      await once(tcp.listen(port, address.host), 'listening');
       serve(udp, questions, waiting);
-      const host = address.host.includes(':') ? `[${address.host}]` : address.host;
-      return { address: `${host}:${port}`, close: () => close(udp, tcp, connections) };
+      return { address: joinHostPort(address.host, port), close: () => close(udp, tcp, connections) };
     } catch (error) {
       udp.close();
       if (address.port !== 0 || attempt === attempts) throw error;
@@ -73,7 +75,7 @@ interface Bound {
   readonly waiting: Datagrams | undefined;
 }
 
-function bindUdp({ host, port }: DnsAddress, calls: SocketCalls | undefined): Promise<Bound> {
+async function bindUdp({ host, port }: DnsAddress, calls: SocketCalls | undefined): Promise<Bound> {
   const six = host.includes(':');
   const socket = dgram.createSocket({
     type: six ? 'udp6' : 'udp4',
@@ -86,32 +88,19 @@ function bindUdp({ host, port }: DnsAddress, calls: SocketCalls | undefined): Pr
   // If the native bind fails, Node's own bind fails too and reports the reason.
   const fd = calls?.bind(name);
   const waiting = calls && fd !== undefined ? new Datagrams(calls, fd, name.length) : undefined;
-  return new Promise((resolve, reject) => {
-    socket.once('error', reject);
-    socket.bind(fd === undefined ? { port, address: host } : { fd }, () => {
-      socket.off('error', reject);
-      // Ignore send errors: the client just gets no reply.
-      socket.on('error', () => {});
-      resolve({ socket, waiting });
-    });
-  });
-}
 
-function listenTcp({ host, port }: DnsAddress, connections: DnsConnections): Promise<net.Server> {
-  const server = net.createServer((socket) => connections.add(socket));
-  return new Promise((resolve, reject) => {
-    server.once('error', reject);
-    server.listen(port, host, () => {
-      server.off('error', reject);
-      resolve(server);
-    });
-  });
+  // With this lookup or a descriptor, `bind` emits its event before it returns.
+  const listening = once(socket, 'listening');
+  socket.bind(fd === undefined ? { port, address: host } : { fd });
+  await listening;
+
+  // Ignore send errors: the client just gets no reply.
+  socket.on('error', () => {});
+  return { socket, waiting };
 }
 
 async function close(udp: dgram.Socket, tcp: net.Server, connections: DnsConnections): Promise<void> {
-  await new Promise<void>((resolve) => udp.close(resolve));
-  await new Promise<void>((resolve) => {
-    tcp.close(() => resolve());
-    connections.end();
-  });
+  await udp[Symbol.asyncDispose]();
+  connections.end();
+  await tcp[Symbol.asyncDispose]();
 }

@@ -1,6 +1,7 @@
+import { once } from 'node:events';
 import fs from 'node:fs';
 import http from 'node:http';
-import type net from 'node:net';
+import net from 'node:net';
 import { dirname } from 'node:path';
 import { pipeline, Readable } from 'node:stream';
 import { messageOf } from '../../../api/errors';
@@ -10,6 +11,7 @@ import type { EngineRequest, EngineResponse } from '../http';
 import { builderHeader } from '../http';
 import { EngineUnreachable } from '../request/unreachable';
 import type { BuildKit } from './buildkit';
+import { flatHeaders } from './flat-headers';
 import type { ListenAddress } from './hosts';
 import { formatListenAddress } from './hosts';
 import { RawInput, rawSink } from './raw-connection';
@@ -81,37 +83,30 @@ export async function listenHttp(address: ListenAddress, handle: RequestHandler)
   const taken = await listen(server, address);
   return {
     address: formatListenAddress(taken),
-    close: () =>
-      new Promise((resolve) => {
-        server.close(() => {
-          if (taken.kind === 'unix') fs.rmSync(taken.path, { force: true });
-          resolve();
-        });
-        for (const socket of sockets) socket.destroy();
-      }),
+    async close() {
+      for (const socket of sockets) socket.destroy();
+      await once(server.close(), 'close');
+      if (taken.kind === 'unix') fs.rmSync(taken.path, { force: true });
+    },
   };
 }
 
 async function listen(server: http.Server, address: ListenAddress): Promise<ListenAddress> {
   if (address.kind === 'unix') await removeStaleSocket(address.path);
-  await new Promise<void>((resolve, reject) => {
-    server.once('error', reject);
-    const ready = () => {
-      server.off('error', reject);
-      resolve();
-    };
-    if (address.kind === 'tcp') server.listen(address.port, address.host, ready);
-    else if (address.kind === 'npipe') server.listen(address.path, ready);
-    else {
-      // Set the umask, so that no other user can connect in the moment before the chmod.
-      const mask = process.umask(0o177);
-      try {
-        server.listen(address.path, ready);
-      } finally {
-        process.umask(mask);
-      }
+
+  if (address.kind === 'tcp') server.listen(address.port, address.host);
+  else if (address.kind === 'npipe') server.listen(address.path);
+  else {
+    // Set the umask, so that no other user can connect in the moment before the chmod.
+    const mask = process.umask(0o177);
+    try {
+      server.listen(address.path);
+    } finally {
+      process.umask(mask);
     }
-  });
+  }
+  await once(server, 'listening');
+
   if (address.kind === 'unix') fs.chmodSync(address.path, 0o600);
   if (address.kind !== 'tcp') return address;
   return { ...address, port: (server.address() as net.AddressInfo).port };
@@ -125,14 +120,10 @@ async function removeStaleSocket(path: string): Promise<void> {
   }
   if (!fs.existsSync(path)) return;
   if (!fs.statSync(path).isSocket()) throw new Error(`${path} exists and is not a socket`);
-  const { connect } = await import('node:net');
-  const alive = await new Promise<boolean>((resolve) => {
-    const probe = connect(path, () => {
-      probe.destroy();
-      resolve(true);
-    });
-    probe.on('error', () => resolve(false));
-  });
+
+  const probe = net.connect(path);
+  const alive = await once(probe, 'connect').catch(() => undefined);
+  probe.destroy();
   if (alive) throw new Error(`${path}: another engine listens there`);
   fs.rmSync(path, { force: true });
 }
@@ -170,14 +161,6 @@ function readBody(request: http.IncomingMessage): Promise<Uint8Array | LazyBytes
       if (!request.readableEnded) reject(Object.assign(new Error('the client has left'), { code: 'ECONNRESET' }));
     });
   });
-}
-
-function flatHeaders(request: http.IncomingMessage): Record<string, string> {
-  const headers: Record<string, string> = {};
-  for (const [name, value] of Object.entries(request.headers)) {
-    if (value !== undefined) headers[name] = Array.isArray(value) ? value.join(', ') : value;
-  }
-  return headers;
 }
 
 async function answerRequest(
@@ -237,7 +220,8 @@ function refuse(answer: EngineResponse, request: http.IncomingMessage, response:
 
 /** Returns true if the engine is off or the client disconnected while sending. */
 function isDisconnect(error: unknown): boolean {
-  return error instanceof EngineUnreachable || (error as NodeJS.ErrnoException).code === 'ECONNRESET';
+  const { code } = error as NodeJS.ErrnoException;
+  return error instanceof EngineUnreachable || code === 'ECONNRESET' || code === 'ERR_STREAM_PREMATURE_CLOSE';
 }
 
 function send(answer: EngineResponse, response: http.ServerResponse): void {
@@ -368,22 +352,10 @@ async function bodyFromSocket(
   const length = Number(request.headers['content-length'] ?? 0);
   if (!(length <= limitOf(request))) throw new TooLarge();
   let have = head;
-  while (have.length < length) {
-    const chunk = await new Promise<Buffer | undefined>((resolve) => {
-      const done = (value: Buffer | undefined) => {
-        socket.off('data', onData);
-        socket.off('close', onClose);
-        socket.pause();
-        resolve(value);
-      };
-      const onData = (data: Buffer) => done(data);
-      const onClose = () => done(undefined);
-      socket.once('data', onData);
-      socket.once('close', onClose);
-      socket.resume();
-    });
-    if (!chunk) break;
+  const chunks = have.length < length ? socket.iterator({ destroyOnReturn: false }) : [];
+  for await (const chunk of chunks) {
     have = Buffer.concat([have, chunk]);
+    if (have.length >= length) break;
   }
   return { body: have.subarray(0, length), rest: have.subarray(length) };
 }

@@ -20,6 +20,19 @@ export function rawSink(line: Writable): StreamSink {
   };
 }
 
+/** Resolves when a connection can take more, or is closed. */
+export function drained(socket: Duplex): Promise<void> {
+  if (!socket.writableNeedDrain) return Promise.resolve();
+
+  return new Promise((resolve) => {
+    const done = () => {
+      socket.off('drain', done).off('close', done);
+      resolve();
+    };
+    socket.on('drain', done).on('close', done);
+  });
+}
+
 /** A client's input on a raw connection. Reading starts once the connection is raw and has a listener. */
 export class RawInput {
   readonly #data: ((chunk: Uint8Array) => void)[] = [];

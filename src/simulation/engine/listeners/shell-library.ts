@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
@@ -60,14 +61,11 @@ export async function loadShellLibrary(file = libraryFile): Promise<void> {
 }
 
 /** Compiles a script in a worker thread, and returns V8's code cache. */
-function compiled(source: string): Promise<Buffer> {
+async function compiled(source: string): Promise<Buffer> {
   const program = `
     const { parentPort, workerData } = require('node:worker_threads');
     const { Script } = require('node:vm');
     parentPort.postMessage(new Script(workerData).createCachedData());`;
-  return new Promise((resolve, reject) => {
-    const worker = new Worker(program, { eval: true, workerData: source });
-    worker.once('message', (data: Uint8Array) => resolve(Buffer.from(data)));
-    worker.once('error', reject);
-  });
+  const [data] = await once(new Worker(program, { eval: true, workerData: source }), 'message');
+  return Buffer.from(data);
 }
