@@ -5,7 +5,7 @@ import { bytesOf, contentOf } from './octets';
  * invalid byte becomes the lone surrogate U+DC00 + byte, so that each format's parser can report its own error.
  */
 
-const strays = /[\uDC80-\uDCFF]/;
+const strays = /[\uDC80-\uDCFF]/u;
 
 export interface ByteOrderMark {
   readonly encoding: 'utf-8' | 'utf-16le' | 'utf-16be';
@@ -45,10 +45,7 @@ export function decodeUtf8File(bytes: Uint8Array): string {
 /** Returns the index of the first byte that wasn't valid UTF-8, if any. */
 export function invalidByteIndex(text: string): number | undefined {
   // A surrogate pair is a valid character; only a lone surrogate marks an invalid byte.
-  const at = strays.exec(text)?.index;
-  if (at === undefined) return undefined;
-  for (let index = at; index < text.length; index++) if (isStray(text, index)) return index;
-  return undefined;
+  return strays.exec(text)?.index;
 }
 
 /**
@@ -72,11 +69,4 @@ export function decodeStrictText(bytes: Uint8Array): string {
   throw new Error(
     `line ${before.length}, column ${before.at(-1)!.length + 1}: the byte ${octet} isn't UTF-8 text; save the file as UTF-8`,
   );
-}
-
-function isStray(text: string, index: number): boolean {
-  const code = text.charCodeAt(index);
-  if (code < 0xdc80 || code > 0xdcff) return false;
-  const before = index === 0 ? 0 : text.charCodeAt(index - 1);
-  return before < 0xd800 || before > 0xdbff;
 }

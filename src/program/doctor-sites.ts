@@ -1,7 +1,7 @@
 import { UsageError } from './usage';
 
 export function parseSiteUrl(text: string): URL {
-  const url = URL.canParse(text) ? new URL(text) : undefined;
+  const url = URL.parse(text);
   if (url?.protocol === 'http:' || url?.protocol === 'https:') return url;
 
   // The text may hold a password.

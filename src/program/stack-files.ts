@@ -1,6 +1,7 @@
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { memoize } from 'es-toolkit/function';
+import { readStreamUpTo } from '../client/node/read-stream';
 import { shellFolder } from '../client/node/shell-folder';
 import { findCutVariables } from '../deploy/load/cut-variables';
 import { decodeStrictText } from '../formats/text';
@@ -65,23 +66,8 @@ export class VariableFiles {
     });
 }
 
-/**
- * Reads a stream to its end. Throws as soon as it exceeds the file size limit, since a pipe's size isn't known in
- * advance.
- */
-async function readLimited(stream: AsyncIterable<Uint8Array>, subject: string): Promise<Uint8Array> {
-  const chunks: Uint8Array[] = [];
-  let size = 0;
-  for await (const chunk of stream) {
-    size += chunk.length;
-    if (size > maxMegabytes.file * 2 ** 20)
-      throw new Error(`${subject} is larger than the limit of ${maxMegabytes.file} MB`);
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks);
-}
-
-export const readInput = (): Promise<Uint8Array> => readLimited(process.stdin, 'the standard input');
+export const readInput = (): Promise<Uint8Array> =>
+  readStreamUpTo(process.stdin, maxMegabytes.file, 'the standard input');
 
 const mayBlock = (path: string): boolean => existsSync(path) && !statSync(path).isFile();
 
@@ -99,7 +85,7 @@ export const stackFiles = {
   },
   /** A stream costs several times as much as a small file, so only a pipe, which may block, gets one. */
   read: async (path: string): Promise<Uint8Array> =>
-    mayBlock(path) ? readLimited(createReadStream(path), 'the file') : readFileUpTo(path),
+    mayBlock(path) ? readStreamUpTo(createReadStream(path), maxMegabytes.file, 'the file') : readFileUpTo(path),
 };
 
 function readEnvFile(file: string, known: Variables, read: typeof readFileUpTo, onUnset?: OnUnset): Variables {

@@ -1,11 +1,11 @@
-import path from 'node:path';
 import { parentPort, workerData } from 'node:worker_threads';
 import { ForeignJournal } from '../../simulation/engine/journal/foreign';
 import { BranchFiles } from '../../simulation/engine/listeners/branch-files';
 import { dnsOpener } from '../../simulation/engine/listeners/dns-listener';
 import { FileLines } from '../../simulation/engine/listeners/file-lines';
-import { FileSink, setAside } from '../../simulation/engine/listeners/file-sink';
+import { FileSink } from '../../simulation/engine/listeners/file-sink';
 import { nodeTimers, wallClock } from '../../simulation/engine/listeners/host-timers';
+import { setDamagedAside } from '../../simulation/engine/listeners/journal-file';
 import { memoryLimit } from '../../simulation/engine/listeners/memory-limit';
 import { ReadOnlyFiles } from '../../simulation/engine/listeners/read-only-files';
 import { ReplayMarker } from '../../simulation/engine/listeners/replay-marker';
@@ -52,18 +52,6 @@ async function main(options: BackgroundOptions): Promise<void> {
     closed();
     const foreign = error instanceof ForeignJournal && { foreign: true };
     say({ kind: 'closed', message: error instanceof Error ? error.message : String(error), ...foreign });
-  }
-}
-
-/**
- * Saves a damaged journal as `cluster.damaged-1.jsonl` and so on, and returns that name. If writing fails, the file
- * stays in place.
- */
-function setDamagedAside(file: string): string {
-  try {
-    return path.basename(setAside(file, (number) => file.replace(/(\.[^.]*)?$/, `.damaged-${number}$1`)));
-  } catch {
-    return path.basename(file);
   }
 }
 

@@ -79,7 +79,7 @@ export function parseHost({ host: text, tls }: EngineEndpoint): ParsedHost {
   }
   const [, scheme = '', rest = ''] = /^(tcp|http|https|ssh):\/\/(.+)$/.exec(host) ?? [];
   // The address is parsed with a dummy scheme, because `URL` would drop a port that is the real scheme's default.
-  const url = scheme === '' ? undefined : tryUrl(`x://${rest}`);
+  const url = scheme === '' ? undefined : URL.parse(`x://${rest}`);
   if (!url?.hostname)
     throw new Error(`${redactedHost(host)}: give unix:///path/docker.sock, tcp://HOST:PORT or ssh://USER@HOST`);
   const port = url.port === '' ? undefined : Number(url.port);
@@ -106,12 +106,4 @@ function withHostDefaults(host: string): string {
   if (host === 'npipe://') return 'npipe:////./pipe/docker_engine';
   if (/^[^/:]*:\d+(?:\/|$)/.test(host)) return withHostDefaults(`tcp://${host}`);
   return host.replace(/^(tcp:\/\/)(?=:|$)/, '$1localhost');
-}
-
-function tryUrl(text: string): URL | undefined {
-  try {
-    return new URL(text);
-  } catch {
-    return undefined;
-  }
 }

@@ -5,10 +5,11 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { EngineRequest, EngineResponse } from '../../simulation/engine/http';
-import { FileSink, readJournalFile } from '../../simulation/engine/listeners/file-sink';
+import { FileSink } from '../../simulation/engine/listeners/file-sink';
 import { parseListenAddress } from '../../simulation/engine/listeners/hosts';
 import type { HttpListener } from '../../simulation/engine/listeners/http-listener';
 import { listenHttp } from '../../simulation/engine/listeners/http-listener';
+import { readJournalFile } from '../../simulation/engine/listeners/journal-file';
 import { HttpTransport } from './http-transport';
 
 let folder: string;
@@ -138,13 +139,13 @@ describe('FileSink', () => {
   it('FileSink appends lines to a private file, and replaces all of them at once', async () => {
     const file = path.join(folder, 'a.journal');
     const sink = new FileSink(file, { sync: true });
-    expect(readJournalFile(file)).toBeUndefined();
+    expect(await readJournalFile(file)).toBeUndefined();
     await sink.append('a');
     await sink.append('b');
-    expect(readJournalFile(file)).toEqual(['a', 'b']);
+    expect(await readJournalFile(file)).toEqual(['a', 'b']);
     await sink.replace(['c']);
     await sink.append('d');
-    expect(readJournalFile(file)).toEqual(['c', 'd']);
+    expect(await readJournalFile(file)).toEqual(['c', 'd']);
     await sink.close();
     expect(fs.statSync(file).mode & 0o777).toBe(0o600);
   });

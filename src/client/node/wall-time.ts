@@ -1,17 +1,8 @@
+import { delay } from 'es-toolkit/promise';
+
 export const wallTime = {
   now: () => Date.now(),
+  /** Resolves early when `signal` aborts. */
   sleep: (milliseconds: number, signal?: AbortSignal) =>
-    new Promise<void>((resolve) => {
-      if (signal?.aborted) {
-        resolve();
-        return;
-      }
-      const done = (): void => {
-        clearTimeout(timer);
-        signal?.removeEventListener('abort', done);
-        resolve();
-      };
-      const timer = setTimeout(done, Math.min(milliseconds, 2 ** 31 - 1));
-      signal?.addEventListener('abort', done);
-    }),
+    delay(Math.min(milliseconds, 2 ** 31 - 1), { signal }).catch(() => {}),
 };

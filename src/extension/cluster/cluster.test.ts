@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Transport, TransportRequest, TransportResponse } from '../../client/transport';
 import { FileSink } from '../../simulation/engine/listeners/file-sink';
-import { readJournalFile, setAside } from '../../simulation/engine/listeners/journal-file';
+import { readJournalFile, setDamagedAside } from '../../simulation/engine/listeners/journal-file';
 import { Session } from '../../views/session';
 import { sharedStorage } from './storage';
 
@@ -35,8 +35,8 @@ describe('the journal file', () => {
   it('saves each damaged journal under a new numbered name', async () => {
     const file = path.join(folder, 'cluster.jsonl');
     await fs.writeFile(file, 'broken');
-    expect(await setAside(file)).toBe('cluster.damaged-1.jsonl');
-    expect(await setAside(file)).toBe('cluster.damaged-2.jsonl');
+    expect(setDamagedAside(file)).toBe('cluster.damaged-1.jsonl');
+    expect(setDamagedAside(file)).toBe('cluster.damaged-2.jsonl');
     expect(await fs.readFile(path.join(folder, 'cluster.damaged-1.jsonl'), 'utf8')).toBe('broken');
   });
 });

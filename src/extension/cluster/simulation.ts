@@ -15,7 +15,7 @@ import {
   undoLastChange,
 } from '../../simulation/engine/listeners/histories';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
-import { setAside } from '../../simulation/engine/listeners/journal-file';
+import { setDamagedAside } from '../../simulation/engine/listeners/journal-file';
 import type { HeldLock } from '../../simulation/engine/listeners/lock';
 import { linkTarget } from '../../simulation/engine/listeners/replace-file';
 import { findStuckEntry } from '../../simulation/engine/listeners/replay-marker';
@@ -225,7 +225,7 @@ async function restore(
       await rewriteJournal(file, stopped.without);
       return restore(options, listeners, file);
     }
-    const aside = await setAside(file).catch(() => path.basename(file));
+    const aside = setDamagedAside(file);
     void notify('information', t('This window starts with a new swarm. Your saved swarm is kept as {0}.', aside));
     return openInBackground(options, listeners);
   } finally {

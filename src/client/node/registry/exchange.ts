@@ -3,6 +3,7 @@ import http from 'node:http';
 import https from 'node:https';
 import { HttpProxyAgent } from 'http-proxy-agent';
 import { HttpsProxyAgent } from 'https-proxy-agent';
+import { readStreamUpTo } from '../read-stream';
 import type { Variables } from './proxy';
 import { proxyFor } from './proxy';
 
@@ -39,25 +40,20 @@ export async function exchange(request: Request, { env, signal, trusted }: Excha
   const proxy = proxyFor(url, env);
   signal.throwIfAborted();
 
-  const ending = new AbortController();
-  const end = () => ending.abort();
-  const timer = setTimeout(end, timeoutSeconds * 1_000);
-  signal.addEventListener('abort', end);
+  const timeout = AbortSignal.timeout(timeoutSeconds * 1_000);
+  const ending = AbortSignal.any([signal, timeout]);
 
   try {
     const Agent = url.protocol === 'https:' ? HttpsProxyAgent : HttpProxyAgent;
-    const agent = proxy && new Agent(proxy, { signal: ending.signal });
+    const agent = proxy && new Agent(proxy, { signal: ending });
     const trust = trusted === 'any' ? { rejectUnauthorized: false } : { rejectUnauthorized: true, ca: trusted };
-    return await send(request, { agent, ...trust, signal: ending.signal });
+    return await send(request, { agent, ...trust, signal: ending });
   } catch (error) {
     signal.throwIfAborted();
     const { code, message } = error as NodeJS.ErrnoException;
-    const why = ending.signal.aborted ? `no answer within ${timeoutSeconds} seconds` : reasonOf(code, message, url);
+    const why = timeout.aborted ? `no answer within ${timeoutSeconds} seconds` : reasonOf(code, message, url);
     const way = proxy ? ` through the proxy ${proxy.host}` : '';
     throw Object.assign(new Error(`the request to ${url.host}${way} failed: ${why}`), { code });
-  } finally {
-    clearTimeout(timer);
-    signal.removeEventListener('abort', end);
   }
 }
 
@@ -72,21 +68,13 @@ function send({ method, url, headers, body }: Request, options: https.RequestOpt
     });
     outgoing.on('response', (incoming) => {
       const { statusCode: status = 0, headers } = incoming;
-      bodyOf(incoming).then((body) => resolve({ url, status, headers, body }), reject);
+      readStreamUpTo(incoming, maxMegabytes, 'the answer').then(
+        (body) => resolve({ url, status, headers, body }),
+        reject,
+      );
     });
     outgoing.end(body);
   });
-}
-
-async function bodyOf(incoming: AsyncIterable<Buffer>): Promise<Buffer> {
-  const chunks: Buffer[] = [];
-  let size = 0;
-  for await (const chunk of incoming) {
-    size += chunk.length;
-    if (size > maxMegabytes * 2 ** 20) throw new Error(`the answer is larger than the limit of ${maxMegabytes} MB`);
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks);
 }
 
 const unknownAuthority = /SELF_SIGNED|UNABLE_TO_(?:GET|VERIFY)/;

@@ -43,7 +43,7 @@ export class Requests {
 
   /** Parses an address that a server has named. Throws unless it is as safe as the server's own. */
   addressFrom(server: URL, text: string): URL {
-    const url = URL.canParse(text, server.href) ? new URL(text, server) : undefined;
+    const url = URL.parse(text, server.href);
     if (!url || !/^https?:$/.test(url.protocol) || url.username || url.password)
       throw new Error(`${server.host} points to an invalid address`);
     if (isLoopbackUrl(url) && !isLoopbackUrl(server))

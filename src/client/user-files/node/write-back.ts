@@ -1,3 +1,4 @@
+import { limitAsync } from 'es-toolkit/promise';
 import type { LabEntry, LabFile, LabMountChange, LabMountChanges } from '../../../api';
 import { messageOf } from '../../../api/errors';
 import { isAtOrBelow, pathsOverlap, skippedFolders } from '../../../formats/paths';
@@ -67,7 +68,7 @@ export class WriteBack implements MountWriter {
   /** The real files whose last write failed, with their state at that time. */
   readonly #failed = new Map<string, LabEntry>();
   readonly #reported = new Map<string, string>();
-  #last = Promise.resolve();
+  readonly #enqueueSync = limitAsync(() => this.#sync(), 1);
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(private readonly options: WriteBackOptions) {}
@@ -114,12 +115,6 @@ export class WriteBack implements MountWriter {
           ),
         1_000,
       );
-  }
-
-  #enqueueSync(): Promise<void> {
-    const done = this.#last.then(() => this.#sync());
-    this.#last = done.catch(() => {});
-    return done;
   }
 
   async #sync(): Promise<void> {

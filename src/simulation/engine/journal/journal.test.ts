@@ -9,8 +9,9 @@ import { writeTar } from '../../unix/archive/tar';
 import { defaultConfig } from '../config';
 import { LiveCluster } from '../lifecycle/live-cluster';
 import { BranchFiles } from '../listeners/branch-files';
-import { FileSink, readJournalFile } from '../listeners/file-sink';
+import { FileSink } from '../listeners/file-sink';
 import { nodeTimers } from '../listeners/host-timers';
+import { readJournalFile } from '../listeners/journal-file';
 import type { JournalSink } from './format';
 import type { Lines } from './lines';
 
@@ -104,7 +105,7 @@ describe('a journal that cannot be written', () => {
     expect((await create(live, 'five')).status).toBe(201);
     expect(told).toEqual(['ENOSPC: no space left on device, write', undefined]);
     await live.close();
-    const again = await LiveCluster.restore(readJournalFile(file)!, options);
+    const again = await LiveCluster.restore((await readJournalFile(file))!, options);
     expect(again.damage).toBeUndefined();
     expect(await names(again.live)).toEqual(['one', 'five']);
   });
@@ -143,7 +144,7 @@ describe('a journal that cannot be written', () => {
       await sink.resume();
       await sink.append('two');
       await sink.close();
-      expect(readJournalFile(file)).toEqual(['one', 'two']);
+      expect(await readJournalFile(file)).toEqual(['one', 'two']);
     },
   );
 
@@ -159,7 +160,7 @@ describe('a journal that cannot be written', () => {
       limit('unlimited');
       process.off('SIGXFSZ', ignore);
       expect(await fs.readdir(folder)).toEqual([path.basename(file)]);
-      expect(readJournalFile(file)).toEqual(['one']);
+      expect(await readJournalFile(file)).toEqual(['one']);
     },
   );
 });
@@ -202,7 +203,7 @@ describe('a damaged stored state', () => {
     await create(live, 'two');
     await live.pacer.advanceTo(live.cluster.sim.now + 20 * second);
     await live.close();
-    const lines = readJournalFile(file)!;
+    const lines = (await readJournalFile(file))!;
     const end = lines.indexOf('{"kind":"end"}');
     expect(end, 'a state was stored').toBeGreaterThan(2);
     const damaged = lines.toSpliced(end >> 1, 0, '\0garbage');
@@ -210,7 +211,7 @@ describe('a damaged stored state', () => {
     expect(again.damage).toMatch(/can't be read/);
     expect(await names(again.live)).toEqual(['one', 'two']);
     await again.live.close();
-    const third = await LiveCluster.restore(readJournalFile(file)!, options);
+    const third = await LiveCluster.restore((await readJournalFile(file))!, options);
     expect(third.damage, 'the damage is gone from the file').toBeUndefined();
     expect(await names(third.live)).toEqual(['one', 'two']);
   });
@@ -360,7 +361,7 @@ describe('a stored state', () => {
     // Task IDs are journaled shortly after they are generated.
     await new Promise((resolve) => setTimeout(resolve, 100));
     // The test acts as if the program were killed here.
-    const lines = readJournalFile(file)!;
+    const lines = (await readJournalFile(file))!;
     expect(lines.filter((line) => line.includes('"method"'))).toHaveLength(2);
     const again = await LiveCluster.open({ ...options, sink: new FileSink(file) });
     expect(await names(again.live)).toEqual(['one', 'two', 'three', 'four']);

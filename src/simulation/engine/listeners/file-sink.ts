@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import fsPromises from 'node:fs/promises';
 import path from 'node:path';
+import { limitAsync } from 'es-toolkit/promise';
 import type { JournalSink } from '../journal/format';
 import type { Lines } from '../journal/lines';
 import { chunksOf } from '../journal/lines';
@@ -52,7 +53,7 @@ export class FileSink implements JournalSink {
   readonly #fence: Fence | undefined;
   readonly #closed: (() => void) | undefined;
   #file: fsPromises.FileHandle | undefined;
-  #writing: Promise<void> = Promise.resolve();
+  readonly #inOrder = limitAsync((write: () => Promise<void>) => write(), 1);
   #waiting: string[] = [];
   /** True once unused blobs were deleted, which happens once per process. */
   #swept = false;
@@ -130,7 +131,7 @@ export class FileSink implements JournalSink {
 
   async #open(): Promise<fsPromises.FileHandle> {
     if (!this.#file) {
-      await this.#makeFolder();
+      makeFolder(path.dirname(this.#path));
       this.#file = await fsPromises.open(this.#path, 'a', 0o600);
       const { size } = await this.#file.stat();
       this.#length ??= this.#found?.length ?? size;
@@ -238,7 +239,7 @@ export class FileSink implements JournalSink {
 
   /** Writes lines to a file and flushes it to disk. */
   async #write(name: string, lines: Lines, flags = 'w'): Promise<void> {
-    await this.#makeFolder();
+    makeFolder(path.dirname(this.#path));
     await using file = await fsPromises.open(name, flags, 0o600);
     for await (const text of chunksOf(lines, chunkSize)) {
       await this.blobs.safe();
@@ -265,31 +266,9 @@ export class FileSink implements JournalSink {
       this.#file = undefined;
     });
   }
-
-  async #makeFolder(): Promise<void> {
-    makeFolder(path.dirname(this.#path));
-  }
-
-  #inOrder(write: () => Promise<void>): Promise<void> {
-    const result = this.#writing.then(write);
-    this.#writing = result.catch(() => {});
-    return result;
-  }
 }
 
 const linesOf = (texts: readonly string[]): string[] => texts.join('').split('\n').slice(0, -1);
-
-/** Returns a journal file's lines, or undefined if the file doesn't exist. */
-export function readJournalFile(file: string): string[] | undefined {
-  try {
-    const lines = fs.readFileSync(file, 'utf8').split('\n');
-    if (lines.at(-1) === '') lines.pop();
-    return lines;
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-    throw error;
-  }
-}
 
 /** Saves a damaged journal as `journal.damaged`, `journal.damaged-2` and so on, and returns that name. */
 export function setAside(

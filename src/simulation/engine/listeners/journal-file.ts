@@ -1,5 +1,7 @@
 import * as fs from 'node:fs/promises';
 import * as path from 'node:path';
+import { attempt } from '../../../api/errors';
+import { setAside } from './file-sink';
 
 /** Returns the complete lines of a journal file, or undefined if there are none. */
 export async function readJournalFile(file: string): Promise<readonly string[] | undefined> {
@@ -16,15 +18,11 @@ export async function readJournalFile(file: string): Promise<readonly string[] |
   return lines.length > 0 ? lines : undefined;
 }
 
-/** Saves a copy of a damaged journal beside it, and returns the copy's name. */
-export async function setAside(file: string): Promise<string> {
-  for (let n = 1; ; n++) {
-    const name = file.replace(/(\.[^.]*)?$/, `.damaged-${n}$1`);
-    try {
-      await fs.copyFile(file, name, fs.constants.COPYFILE_EXCL);
-      return path.basename(name);
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
-    }
-  }
+/**
+ * Saves a damaged journal as `cluster.damaged-1.jsonl` and so on, and returns that name. If writing fails, the file
+ * stays in place.
+ */
+export function setDamagedAside(file: string): string {
+  const nameOf = (number: number) => file.replace(/(\.[^.]*)?$/, `.damaged-${number}$1`);
+  return path.basename(attempt(() => setAside(file, nameOf)) ?? file);
 }

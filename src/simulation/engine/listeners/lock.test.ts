@@ -5,7 +5,8 @@ import os from 'node:os';
 import path from 'node:path';
 import esbuild from 'esbuild';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { FileSink, readJournalFile } from './file-sink';
+import { FileSink } from './file-sink';
+import { readJournalFile } from './journal-file';
 import { lock, ownsLock } from './lock';
 import { makeFolder } from './make-folder';
 
@@ -117,12 +118,12 @@ describe('the lock file', () => {
     // The first owner stalls for so long that another machine takes over.
     await fs.writeFile(file, JSON.stringify({ pid: 1, token: 'theirs', place: 'another machine' }));
     const quick = new FileSink(journal);
-    await quick.replace(readJournalFile(journal)!);
+    await quick.replace((await readJournalFile(journal))!);
     await quick.append('two');
     await expect(slow.append('late')).rejects.toThrow('another program has taken this journal over');
     await expect(slow.resume()).rejects.toThrow('taken');
     await expect(slow.replace(['other'])).rejects.toThrow('taken');
-    expect(readJournalFile(journal)).toEqual(['head', 'one', 'two']);
+    expect(await readJournalFile(journal)).toEqual(['head', 'one', 'two']);
     await Promise.all([slow.close(), quick.close(), first()]);
   });
 });

@@ -165,11 +165,6 @@ export class Transaction {
 /** Overwrites a file and truncates it last, so that the old content still has its space if the disk fills up. */
 function writeInto(path: string, content: Uint8Array, facts: Parameters<typeof keepFacts>[2]): void {
   fs.writeFileSync(fsPath(path), content, { flag: 'r+' });
-  const descriptor = fs.openSync(fsPath(path), 'r+');
-  try {
-    fs.ftruncateSync(descriptor, content.length);
-  } finally {
-    fs.closeSync(descriptor);
-  }
+  fs.truncateSync(fsPath(path), content.length);
   keepFacts(disk, path, facts);
 }
