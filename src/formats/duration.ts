@@ -1,4 +1,5 @@
 import type { Nanoseconds } from '../api';
+import { attempt } from '../api/errors';
 
 const units: Readonly<Record<string, number>> = {
   ns: 1,
@@ -34,11 +35,7 @@ export function parseDuration(text: string): Nanoseconds {
 
 /** Parses a Go duration, or returns undefined if it is invalid. */
 export function tryParseDuration(text: string): Nanoseconds | undefined {
-  try {
-    return parseDuration(text);
-  } catch {
-    return undefined;
-  }
+  return attempt(() => parseDuration(text));
 }
 
 /** Formats a duration as Go does: `1m30s`, `500ms`, `0s`. */

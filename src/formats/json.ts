@@ -1,3 +1,4 @@
+import { attempt } from '../api/errors';
 import { toJson } from './template/values';
 
 /** Matches JSON tokens: strings, brackets, commas, colons and other literals. */
@@ -35,11 +36,7 @@ export function marshal(value: unknown): string {
 }
 
 export function tryParseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
+  return attempt(() => JSON.parse(text));
 }
 
 export const jsonScalarText = (value: unknown): string =>

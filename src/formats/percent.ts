@@ -1,8 +1,6 @@
+import { attempt } from '../api/errors';
+
 /** Decodes `%XX` escapes in a URL component. Returns invalid text unchanged. */
 export function percentDecoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
+  return attempt(() => decodeURIComponent(text)) ?? text;
 }

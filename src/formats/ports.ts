@@ -1,5 +1,6 @@
 import { IPv4, IPv6 } from 'ipaddr.js';
 import type { PortConfig } from '../api';
+import { attempt } from '../api/errors';
 import { csvFields } from './csv';
 import { parseGoUint } from './go-numbers';
 
@@ -139,18 +140,10 @@ export function parseStackPorts(text: string): StackPorts {
 export function portWarning(text: string): string | undefined {
   // Only a port with an IP address causes a warning, and such a port has two colons.
   if (text.indexOf(':') === text.lastIndexOf(':')) return undefined;
-  try {
-    return parseStackPorts(text).warning;
-  } catch {
-    return undefined; // An invalid port has no warning.
-  }
+  // An invalid port has no warning.
+  return attempt(() => parseStackPorts(text))?.warning;
 }
 
 export function isPorts(text: string): boolean {
-  try {
-    parsePorts(text);
-    return true;
-  } catch {
-    return false;
-  }
+  return attempt(() => parsePorts(text)) !== undefined;
 }

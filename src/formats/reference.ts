@@ -1,4 +1,4 @@
-import { DaemonError } from '../api/errors';
+import { attempt, DaemonError } from '../api/errors';
 
 export interface Reference {
   /** The familiar repository name, without the default domain and `library/`. */
@@ -80,12 +80,8 @@ function read(text: string): Reference {
 
 /** Returns true if a service can use this image reference. The engine refuses a bare image ID there (API-25). */
 export function isImageReference(text: string): boolean {
-  try {
-    const { repository } = parseReference(text);
-    return repository.length <= 255 && !/^[a-f0-9]{64}$/.test(repository);
-  } catch {
-    return false;
-  }
+  const repository = attempt(() => parseReference(text))?.repository;
+  return repository !== undefined && repository.length <= 255 && !/^[a-f0-9]{64}$/.test(repository);
 }
 
 /** Replaces the tag of an image name with a separately given one. Throws a 400 error if either is invalid. */

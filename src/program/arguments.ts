@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import type { ProfileName } from '../api';
 import { profileFor, profiles } from '../api';
-import { parseDuration } from '../formats/duration';
+import { tryParseDuration } from '../formats/duration';
 import { printError, UsageError } from './usage';
 
 const dockerVersion = /^v?(\d+(?:\.\d+)*)$/;
@@ -61,12 +61,9 @@ export function wholeNumber(text: string, option: string, low: number, high: num
 /** Parses a duration option into milliseconds. */
 export function parseDurationOption(text: string | undefined, option: string): number | undefined {
   if (text === undefined) return undefined;
-  try {
-    const value = parseDuration(text) / 1e6;
-    if (value >= 0) return value;
-  } catch {
-    // Fall through to the error below, which names the option.
-  }
+  const value = tryParseDuration(text);
+  if (value !== undefined && value >= 0) return value / 1e6;
+
   throw new UsageError(`${option} must be a duration such as 30m or 10s, not '${text}'`);
 }
 

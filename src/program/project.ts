@@ -3,6 +3,7 @@
 import type { Dirent, Stats } from 'node:fs';
 import fs from 'node:fs';
 import path from 'node:path';
+import { attempt } from '../api/errors';
 import { breakLongLines, maxLineLength } from '../formats/long-lines';
 import { english } from '../formats/message';
 import { oneLineIn } from '../formats/one-line';
@@ -25,12 +26,8 @@ function kindOf(entry: Dirent | Stats): FolderEntry['kind'] {
 }
 
 function statOf(file: string) {
-  try {
-    const stats = fs.statSync(file);
-    return { kind: kindOf(stats), size: stats.size };
-  } catch {
-    return undefined;
-  }
+  const stats = attempt(() => fs.statSync(file));
+  return stats && { kind: kindOf(stats), size: stats.size };
 }
 
 export const projectDisk: ProjectDisk = {

@@ -1,13 +1,10 @@
 import os from 'node:os';
 import path from 'node:path';
+import { attempt } from '../../api/errors';
 
 /** Returns the user's home folder, or the temporary folder if the user has only a numeric ID, as in many containers. */
 export function homeFolder(): string {
-  try {
-    return os.homedir();
-  } catch {
-    return os.tmpdir();
-  }
+  return attempt(os.homedir) ?? os.tmpdir();
 }
 
 export const stateFolder = (): string =>
@@ -17,11 +14,7 @@ export const temporaryFolder = (): string => os.tmpdir();
 
 /** Returns the user's name, or the numeric ID if there is no name. */
 export function userName(): string {
-  try {
-    return os.userInfo().username;
-  } catch {
-    return String(process.getuid?.() ?? 'user');
-  }
+  return attempt(() => os.userInfo().username) ?? String(process.getuid?.() ?? 'user');
 }
 
 export const machineName = (): string => os.hostname();

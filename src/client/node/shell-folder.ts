@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
+import { attempt } from '../../api/errors';
 
 /**
  * Returns the current folder as the docker command knows it. Go takes the shell's PWD, which has the symbolic links
@@ -10,9 +11,5 @@ export function shellFolder(): string {
   const physical = process.cwd();
   if (process.platform === 'win32' || !path.isAbsolute(PWD)) return physical;
 
-  try {
-    return fs.realpathSync(PWD) === fs.realpathSync(physical) ? PWD : physical;
-  } catch {
-    return physical;
-  }
+  return attempt(() => fs.realpathSync(PWD) === fs.realpathSync(physical)) ? PWD : physical;
 }

@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
+import { attempt } from '../../api/errors';
 import { stateFolder } from '../../client/node/home';
 import { makeFolder } from '../../simulation/engine/listeners/make-folder';
 import { writeWholeSync } from '../../simulation/engine/listeners/write-whole';
@@ -17,12 +18,8 @@ function historyFile(): HistoryStore {
   const file = path.join(stateFolder(), 'history.json');
   return {
     load() {
-      try {
-        const entries: unknown = JSON.parse(fs.readFileSync(file, 'utf8'));
-        return Array.isArray(entries) ? entries.filter((entry): entry is string => typeof entry === 'string') : [];
-      } catch {
-        return [];
-      }
+      const entries: unknown = attempt(() => JSON.parse(fs.readFileSync(file, 'utf8')));
+      return Array.isArray(entries) ? entries.filter((entry): entry is string => typeof entry === 'string') : [];
     },
     save(entries) {
       try {

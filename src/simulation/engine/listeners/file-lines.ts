@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import fs from 'node:fs/promises';
+import { tryParseJson } from '../../../formats/json';
 import { readByteOrderMark } from '../../../formats/text';
 import type { LineFile } from '../journal/lines';
 
@@ -98,10 +99,4 @@ function textOfLines(bytes: Buffer): string {
   return text;
 }
 
-function isWhole(text: string): boolean {
-  try {
-    return typeof JSON.parse(text) === 'object';
-  } catch {
-    return false;
-  }
-}
+const isWhole = (text: string): boolean => typeof tryParseJson(text) === 'object';

@@ -3,6 +3,7 @@ import type { FileHandle } from 'node:fs/promises';
 import * as fs from 'node:fs/promises';
 import os from 'node:os';
 import * as path from 'node:path';
+import { tryParseJson } from '../../../formats/json';
 import { makeFolder } from './make-folder';
 import { rename } from './replace-file';
 
@@ -176,17 +177,13 @@ async function readLockFile(file: string): Promise<LockFile | undefined> {
 }
 
 function read(text: string): Partial<LockFile> {
-  try {
-    const { pid, token, started, place: where } = JSON.parse(text);
-    return {
-      ...(typeof pid === 'number' && { pid }),
-      ...(typeof token === 'string' && { token }),
-      ...(typeof started === 'string' && { started }),
-      ...(typeof where === 'string' && { place: where }),
-    };
-  } catch {
-    return {};
-  }
+  const { pid, token, started, place: where } = Object(tryParseJson(text));
+  return {
+    ...(typeof pid === 'number' && { pid }),
+    ...(typeof token === 'string' && { token }),
+    ...(typeof started === 'string' && { started }),
+    ...(typeof where === 'string' && { place: where }),
+  };
 }
 
 async function holderStatus(file: string, found: LockFile): Promise<'alive' | 'dead' | 'unsure'> {

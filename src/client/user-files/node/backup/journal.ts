@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
+import { attempt } from '../../../../api/errors';
 import { stateFolder } from '../../../node/home';
 import { disk, fsPath } from '../disk';
 
@@ -106,11 +107,7 @@ function runIds(): string[] {
 
 /** Parses a journal line, tolerating the partial line that a killed run may leave. */
 export function parseBackupLine<Line = RunHeader & Change>(line = ''): Partial<Line> {
-  try {
-    return Object(JSON.parse(line));
-  } catch {
-    return {};
-  }
+  return Object(attempt(() => JSON.parse(line)));
 }
 
 function readRun(id: string, isWanted: (folder: string) => boolean): Run | undefined {
