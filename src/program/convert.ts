@@ -1,8 +1,7 @@
-import { messageOf } from '../api/errors';
 import { runWithVariables } from './convert-variables';
 import { printHelp } from './options/help';
 import { countOptionWords, readCommandLine } from './options/read';
-import { printError, UsageError } from './usage';
+import { catchFailure, UsageError } from './usage';
 
 export async function convert(args: readonly string[]): Promise<number> {
   const { values, positionals, command } = readArguments(args);
@@ -20,14 +19,11 @@ export async function convert(args: readonly string[]): Promise<number> {
       "--run takes only --variables, and then a command: 'swarmscope convert --run stack.yml -- docker stack deploy -c stack.yml shop'",
     );
 
-  try {
-    if (values.run) return await runWithVariables(values.run, command, values.variables);
+  return catchFailure(async () => {
+    if (values.run) return runWithVariables(values.run, command, values.variables);
     // A plan loads the simulation, which a deployment must not wait for.
-    return await (await import('./convert-project')).convertProject(file, values);
-  } catch (error) {
-    printError(messageOf(error));
-    return 2;
-  }
+    return (await import('./convert-project')).convertProject(file, values);
+  });
 }
 
 /** After `--run`, the first argument starts the command. `--` is optional, because PowerShell may swallow it. */

@@ -1,6 +1,6 @@
 import { loadForDeployment } from '../deploy/load/load';
 import { english } from '../formats/message';
-import { escapeCiCommands, escapeEachLine, formatJson, oneLine } from '../formats/one-line';
+import { escapeCiCommands, formatJson, oneLine } from '../formats/one-line';
 import { beforeDeploy } from '../stack';
 import { withFileValues } from '../stack/change/file-values';
 import { compareStack } from '../stack/compare/compare-stack';
@@ -19,13 +19,13 @@ import { OutsideFiles } from './outside-files';
 import { projectDisk } from './project';
 import { withSwarm } from './real-swarm';
 import { stackFiles, variablesOf, withProjectVariables } from './stack-files';
-import { isUsageError, printError } from './usage';
+import { catchFailure, printError } from './usage';
 
 export async function diff(args: readonly string[]): Promise<number> {
   const { values, positionals } = readCommandLine('diff', args);
   if (values.help) return printHelp('diff');
 
-  try {
+  return catchFailure(async () => {
     const { own, shownPath } = await openOneStack('diff', values, positionals);
     const { name: stack, variables, project } = own;
     const files = own.files.map(shownPath);
@@ -55,9 +55,5 @@ export async function diff(args: readonly string[]): Promise<number> {
     for (const text of notChecked) printError(oneLine(`not checked: ${text}`));
     if (changes.length > 0) return 1;
     return notChecked.length > 0 ? 2 : 0;
-  } catch (error) {
-    if (isUsageError(error)) throw error;
-    printError(escapeEachLine((error as Error).message));
-    return 2;
-  }
+  });
 }

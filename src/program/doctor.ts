@@ -55,7 +55,7 @@ import { readCommandLine } from './options/read';
 import { lineWidth, paletteOf } from './palette';
 import { isPassedOn } from './passed-on';
 import { withSwarm, withWritableSwarm } from './real-swarm';
-import { isUsageError, printError, UsageError } from './usage';
+import { catchFailure, isUsageError, printError, UsageError } from './usage';
 
 type Values = OptionValues<'doctor'>;
 
@@ -97,7 +97,7 @@ export async function doctor(args: readonly string[]): Promise<number> {
   if (!values.wait && values.url) throw new UsageError('--url needs --wait');
   if (values.wait && (values.probe || values['what-if'] || values.cluster !== undefined))
     throw new UsageError("--wait can't be combined with --cluster, --what-if or --probe");
-  try {
+  return catchFailure(async () => {
     const limits = { timeout, minUptime, gracePeriod };
     const work = values.wait
       ? wait(values, stack, { ...limits, gate, ignored })
@@ -111,11 +111,7 @@ export async function doctor(args: readonly string[]): Promise<number> {
     for (const text of idleAcceptances(judged.judgements, gate.accept))
       printError(`--accept ${text} matches no problem`);
     return judged.status;
-  } catch (error) {
-    if (isUsageError(error)) throw error;
-    printError((error as Error).message);
-    return 2;
-  }
+  });
 }
 
 async function wait(

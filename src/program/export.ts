@@ -11,7 +11,7 @@ import { clusterOf } from './chosen-cluster';
 import { printHelp } from './options/help';
 import { readCommandLine } from './options/read';
 import { withSwarm } from './real-swarm';
-import { isUsageError, printError } from './usage';
+import { catchFailure, printError } from './usage';
 import { writeAtomically } from './write-atomically';
 
 export async function exportCommand(args: readonly string[]): Promise<number> {
@@ -19,7 +19,7 @@ export async function exportCommand(args: readonly string[]): Promise<number> {
   if (values.help) return printHelp('export');
 
   const { output } = values;
-  try {
+  return catchFailure(async () => {
     const cluster = (await clusterOf(values)) ?? (await withSwarm({}, readCluster));
     const stack = chosenStack(cluster, positionals);
     const { text, lost, variables } = exportFile(cluster, stack, values['show-values'] ? (view) => view : undefined);
@@ -32,11 +32,7 @@ export async function exportCommand(args: readonly string[]): Promise<number> {
       printError(escapeCiCommands(`${service}: a stack file can't express ${member}`));
     for (const notice of describeVariables(variables, saved)) printError(escapeCiCommands(notice));
     return 0;
-  } catch (error) {
-    if (isUsageError(error)) throw error;
-    printError((error as Error).message);
-    return 2;
-  }
+  });
 }
 
 type Variables = ExportedFile['variables'];

@@ -4,7 +4,7 @@ import { searchProject } from '../stack/project/project';
 import { projectFileText } from '../stack/project/text';
 import { projectFileNames } from '../stack/project/types';
 import { foundText, isFolder, projectDisk, requireStacks } from './project';
-import { printError, UsageError } from './usage';
+import { catchFailure, printError, UsageError } from './usage';
 import { createAtomically } from './write-atomically';
 
 /** Writes a project file with the stacks of a folder, and returns the exit status. */
@@ -17,17 +17,14 @@ export async function initProject([folder = '.', ...more]: readonly string[]): P
     .find((file) => fs.lstatSync(file, { throwIfNoEntry: false }));
   if (existing !== undefined) return refuseExisting(existing);
 
-  try {
+  return catchFailure(async () => {
     const project = requireStacks(await searchProject(path.resolve(folder), projectDisk), folder);
     const file = path.join(folder, projectFileNames[0]);
     if (!(await createAtomically(file, projectFileText(project, path.resolve(folder))))) return refuseExisting(file);
 
     process.stdout.write(`${foundText(project)}Wrote ${file}. Check the names in it, then run 'swarmscope plan'.\n`);
     return 0;
-  } catch (error) {
-    printError((error as Error).message);
-    return 2;
-  }
+  });
 }
 
 function refuseExisting(file: string): number {

@@ -4,7 +4,7 @@ import { readSnapshot } from '../stack/snapshot/read-swarm';
 import { printHelp } from './options/help';
 import { readCommandLine } from './options/read';
 import { withSwarm } from './real-swarm';
-import { isUsageError, printError } from './usage';
+import { catchFailure } from './usage';
 import { writeAtomically } from './write-atomically';
 
 export async function snapshot(args: readonly string[]): Promise<number> {
@@ -12,15 +12,11 @@ export async function snapshot(args: readonly string[]): Promise<number> {
   if (values.help) return printHelp('snapshot');
 
   const { output, context, host } = values;
-  try {
+  return catchFailure(async () => {
     const found = await withSwarm({ context, host }, (client) => readSnapshot(client, values['show-values']));
     const text = `${escapeJson(stringifyApiJson(found, 1))}\n`;
     if (output === undefined || output === '-') process.stdout.write(text);
     else await writeAtomically(output, text, 0o600);
     return 0;
-  } catch (error) {
-    if (isUsageError(error)) throw error;
-    printError((error as Error).message);
-    return 2;
-  }
+  });
 }

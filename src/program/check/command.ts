@@ -30,7 +30,7 @@ import { lineWidth, paletteOf } from '../palette';
 import { skipOtherFiles } from '../patterns';
 import { foundText, noStackText, projectDisk, shownPath } from '../project';
 import { variablesOf } from '../stack-files';
-import { isUsageError, printError, UsageError } from '../usage';
+import { catchFailure, printError, UsageError } from '../usage';
 import { checkFormats, countFixes } from './formats';
 
 type Values = OptionValues<'check'>;
@@ -43,13 +43,7 @@ export async function check(args: readonly string[]): Promise<number> {
     throw new UsageError('--unsafe-fixes needs --fix or --diff');
   if (values.diff && values.format !== 'text') throw new UsageError('--diff has no other format than text');
 
-  try {
-    return await checkPaths(values, await skipOtherFiles(positionals, values.matches));
-  } catch (error) {
-    if (isUsageError(error)) throw error;
-    printError(messageOf(error));
-    return 2;
-  }
+  return catchFailure(async () => checkPaths(values, await skipOtherFiles(positionals, values.matches)));
 }
 
 async function checkPaths(values: Values, positionals: readonly string[]): Promise<number> {

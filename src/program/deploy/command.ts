@@ -15,7 +15,7 @@ import { printHelp } from '../options/help';
 import { readCommandLine } from '../options/read';
 import { withWritableSwarm } from '../real-swarm';
 import { handleStopSignals } from '../signals';
-import { isUsageError, printError, UsageError } from '../usage';
+import { catchFailure, printError, UsageError } from '../usage';
 import { deployStacks } from './deploy-stacks';
 import { loadStacks } from './plan';
 import { readStatedRequest, readStatedStack, refuseEmptyArguments } from './request';
@@ -28,7 +28,7 @@ export async function deploy(args: readonly string[]): Promise<number> {
   if (values.help) return printHelp('deploy');
 
   useShellLibrary();
-  try {
+  return catchFailure(async () => {
     refuseEmptyArguments(values, positionals);
     const to = readTarget(values);
     if (to === undefined) {
@@ -41,12 +41,8 @@ export async function deploy(args: readonly string[]): Promise<number> {
     // A rollback sends the logins if the releases have, so only the option itself overrides that.
     const own = { ...settings, 'with-registry-auth': settings['with-registry-auth'] || undefined };
     const isAgreed = values.yes === true;
-    return await withRun(values, own, (run) => rollBack(run, { stack, to, gate: run.gate, urls: run.urls, isAgreed }));
-  } catch (error) {
-    if (isUsageError(error)) throw error;
-    printError(describeError(error));
-    return 2;
-  }
+    return withRun(values, own, (run) => rollBack(run, { stack, to, gate: run.gate, urls: run.urls, isAgreed }));
+  }, describeError);
 }
 
 const releaseNumber = /^[1-9]\d{0,8}$/;

@@ -1,5 +1,4 @@
 // `swarmscope history`: lists the releases of a stack, with what each has changed. It only reads.
-import { messageOf } from '../../api/errors';
 import { readSavedStates } from '../../client/node/deployment-files';
 import { readHistory } from '../../deploy/history';
 import type { ListedRelease } from '../../deploy/list-releases';
@@ -14,14 +13,14 @@ import { printHelp } from '../options/help';
 import { readCommandLine } from '../options/read';
 import { isPassedOn } from '../passed-on';
 import { withSwarm } from '../real-swarm';
-import { isUsageError, printError } from '../usage';
+import { catchFailure } from '../usage';
 import { readStatedStack, refuseEmptyArguments } from './request';
 
 export async function history(args: readonly string[]): Promise<number> {
   const { values } = readCommandLine('history', args);
   if (values.help) return printHelp('history');
 
-  try {
+  return catchFailure(async () => {
     refuseEmptyArguments(values, []);
     const stated = values.stack === undefined ? await readStatedStack(values, []) : undefined;
     const stack = stated?.stack ?? values.stack ?? '';
@@ -39,11 +38,7 @@ export async function history(args: readonly string[]): Promise<number> {
       values.format === 'json' ? formatJson({ stack, releases: releases.map(toJson) }) : toText(releases),
     );
     return 0;
-  } catch (error) {
-    if (isUsageError(error)) throw error;
-    printError(messageOf(error));
-    return 2;
-  }
+  });
 }
 
 const toJson = ({ words: _, ...release }: ListedRelease) => release;

@@ -1,6 +1,5 @@
 // `swarmscope images`, the only command that contacts registries by itself.
 import path from 'node:path';
-import { messageOf } from '../../api/errors';
 import { readRegistries } from '../../client/node/registry/read-registries';
 import { platformsOfNodes } from '../../client/registry/platforms';
 import { registryHostOf } from '../../client/registry-login';
@@ -16,7 +15,7 @@ import { printHelp } from '../options/help';
 import type { OptionValues } from '../options/read';
 import { readCommandLine } from '../options/read';
 import { projectDisk, shownPath, withProjectCluster } from '../project';
-import { isUsageError, printError, UsageError } from '../usage';
+import { catchFailure, UsageError } from '../usage';
 import { writeAtomically } from '../write-atomically';
 import { ProgressLine } from './progress';
 import { selectSources } from './sources';
@@ -36,17 +35,13 @@ export async function images(args: readonly string[]): Promise<number> {
     throw new UsageError(`--platform must be a platform such as linux/arm64, not '${values.platform}'`);
 
   const stopping = new AbortController();
-  try {
+  return catchFailure(async () => {
     const recording = await record(values, positionals, stopping);
     process.stdout.write(values.format === 'json' ? jsonOf(recording) : textOf(recording));
 
     if (stopping.signal.aborted) return 130;
     return recording.outcomes.some(({ result }) => result === 'unread') ? 1 : 0;
-  } catch (error) {
-    if (isUsageError(error)) throw error;
-    printError(messageOf(error));
-    return 2;
-  }
+  });
 }
 
 async function record(values: OptionValues<'images'>, positionals: readonly string[], stopping: AbortController) {
