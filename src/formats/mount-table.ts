@@ -1,4 +1,4 @@
-import { isAtOrBelow } from './paths';
+import { mountAt } from './paths';
 
 /** The file in which a machine lists the folders that it mounts from other machines. */
 export const mountTable = '/etc/mtab';
@@ -40,10 +40,7 @@ export const readShares = (text = ''): Share[] =>
 
 /** Returns true if the innermost share that contains a path is read-only. */
 export const isInReadOnlyShare = (path: string, table = ''): boolean =>
-  table.includes(' ro,') &&
-  readShares(table)
-    .sort((a, b) => b.target.length - a.target.length)
-    .find(({ target }) => isAtOrBelow(path, target))?.readOnly === true;
+  table.includes(' ro,') && mountAt(readShares(table), path)?.readOnly === true;
 
 export const sharesText = (shares: readonly Share[]): string =>
   shares

@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process';
 import fs from 'node:fs/promises';
 import path from 'node:path';
+import { memoize } from 'es-toolkit/function';
 import { decodeStrictText } from '../../formats/text';
 import type { Credentials, Login, LoginLookup } from '../registry-login';
 import {
@@ -24,12 +25,8 @@ const helperTimeout = 60_000;
  * config.json. Caches them by registry.
  */
 export function userLogins(place: DockerEnvironment = {}): LoginLookup {
-  const known = new Map<string, Promise<Login | undefined>>();
-  return async (image) => {
-    const server = registryKeyOf(image);
-    if (!known.has(server)) known.set(server, loginAt(server, place));
-    return known.get(server);
-  };
+  const lookUp = memoize((server: string) => loginAt(server, place));
+  return async (image) => lookUp(registryKeyOf(image));
 }
 
 /** Returns the user's credentials for a registry, by its key in config.json. Rejects if they can't be read. */

@@ -1,6 +1,8 @@
+import { limitAsync } from 'es-toolkit/promise';
 import type { LabDockerFolder } from '../../api';
 import { isLink } from '../../api';
 import { asText } from '../../formats/octets';
+import { isAtOrBelow } from '../../formats/paths';
 import type { Files } from '../../simulation/unix/files';
 import { keepFacts } from '../../simulation/unix/files';
 import { FileSystem, normalizePath } from '../../simulation/unix/files/file-system';
@@ -43,7 +45,6 @@ export class DockerFolder {
   readonly #own: FileSystem;
   /** The simulation's version of the folder at the last sync. */
   #synced: LabDockerFolder = {};
-  #work: Promise<void> = Promise.resolve();
   /** The user's files, with the simulated folder mounted over the settings folders. */
   readonly files: Files;
 
@@ -60,10 +61,7 @@ export class DockerFolder {
    * Sends local changes to the simulation, and fetches other clients' changes. Rejects if the local changes can't be
    * stored.
    */
-  sync(): Promise<void> {
-    this.#work = this.#work.catch(() => {}).then(() => this.#sync());
-    return this.#work;
-  }
+  readonly sync = limitAsync(() => this.#sync(), 1);
 
   async #sync(): Promise<void> {
     const simulation = this.#options.simulation();
@@ -181,10 +179,7 @@ export class DockerFolder {
 
   #isReal(files: Files, path: string): boolean {
     if (!this.#options.simulation()) return false;
-    return this.#options.places.some((place) => {
-      const real = files.resolve(place);
-      return path === real || path.startsWith(`${real}/`);
-    });
+    return this.#options.places.some((place) => isAtOrBelow(path, files.resolve(place)));
   }
 }
 

@@ -3,6 +3,7 @@ import type { FileHandle } from 'node:fs/promises';
 import * as fs from 'node:fs/promises';
 import os from 'node:os';
 import * as path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { tryParseJson } from '../../../formats/json';
 import { makeFolder } from './make-folder';
 import { rename } from './replace-file';
@@ -63,7 +64,7 @@ export async function lock(
     const unsure = life === 'unsure' && timeout > 0 && (beat === undefined || beat === found.mtime);
     beat ??= found.mtime;
     if (!unsure && Date.now() >= end) return undefined;
-    await new Promise((done) => setTimeout(done, 100));
+    await sleep(100);
   }
 }
 
@@ -75,7 +76,7 @@ export async function ownsLock({ file, token }: Fence): Promise<boolean> {
     const found = await readLockFile(file);
     if (found?.token === token) return true;
     if ((found && found.text !== '') || Date.now() > end) return false;
-    await new Promise((done) => setTimeout(done, 20));
+    await sleep(20);
   }
 }
 

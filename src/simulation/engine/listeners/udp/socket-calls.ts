@@ -1,4 +1,5 @@
 import { createRequire } from 'node:module';
+import { once } from 'es-toolkit/function';
 import type * as Koffi from 'koffi';
 
 /** A C type with a known size and layout. */
@@ -24,13 +25,8 @@ const datagramSocket = 0o2_004_002; // SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC
 const doNotWait = 0x40;
 const processors = ['x64', 'arm64'];
 
-let calls: SocketCalls | undefined | null = null;
-
 /** Returns the system calls, or undefined if the platform lacks them or koffi isn't installed. */
-export function socketCalls(): SocketCalls | undefined {
-  if (calls === null) calls = load();
-  return calls;
-}
+export const socketCalls = once(load);
 
 function load(): SocketCalls | undefined {
   if (process.platform !== 'linux' || !processors.includes(process.arch)) return undefined;
