@@ -1,7 +1,7 @@
 // Turns a stack's files into a release: the specs that the plan judges, that the record keeps, and that the swarm gets.
 
 import type { ServiceSpec } from '../api';
-import { withTask } from '../api/spec-edits';
+import { withContainer } from '../api/spec-edits';
 import type { EngineClient } from '../client/engine-client';
 import type { RegistryAnswers } from '../stack/change/registry';
 import { withRegistryAnswer } from '../stack/change/registry';
@@ -114,5 +114,5 @@ function chooseImage(spec: ServiceSpec, stored: ServiceSpec | undefined, setting
   if (queriesRegistry(settings, written, stored)) return withRegistryAnswer(spec, settings.registry, stored);
   if (stored?.Labels?.[imageLabel] !== written) return withTag(spec);
 
-  return withTask(spec, { ContainerSpec: { ...spec.TaskTemplate.ContainerSpec, Image: imageOf(stored.TaskTemplate) } });
+  return withContainer(spec, { Image: imageOf(stored.TaskTemplate) });
 }

@@ -1,9 +1,10 @@
 import * as vscode from 'vscode';
 import type { Service, ServiceSpec } from '../../api';
+import { withForceUpdate } from '../../api/spec-edits';
 import type { EngineClient } from '../../client/engine-client';
 import type { Write } from '../../trials/run/prepared/prepare';
 import { checkCount, checkImage } from '../../views/model/forms/checks';
-import { isGlobal, replaceNetworks, replicas, withForceUpdate, withReplicaCount } from '../../views/model/forms/spec';
+import { isGlobal, replaceNetworks, replicas, withReplicaCount } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
 import type { RowObject } from '../../views/model/rows/rows';
 import { networkName } from '../../views/model/rows/service-rows';

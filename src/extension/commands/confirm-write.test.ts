@@ -1,6 +1,8 @@
 // Runs every command that can write to a real swarm, with a mock editor that answers for the user.
+
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import type { ServiceSpec } from '../../api';
+import { withForceUpdate } from '../../api/spec-edits';
 import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
 import type { TransportRequest } from '../../client/transport';
@@ -8,7 +10,7 @@ import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { noConnections } from '../../views/connections/testing/no-connections';
 import { ClusterModel } from '../../views/model/cluster-model';
 import { applyForm } from '../../views/model/forms/service-settings';
-import { emptyService, withForceUpdate } from '../../views/model/forms/spec';
+import { emptyService } from '../../views/model/forms/spec';
 import { TreeElement } from '../../views/model/rows/row-tree';
 import type { Row } from '../../views/model/rows/rows';
 import type { App } from '../app';

@@ -2,12 +2,13 @@ import { negate, once } from 'es-toolkit/function';
 import * as vscode from 'vscode';
 import type { SecretSpec, Service, ServiceSpec } from '../../api';
 import { messageOf } from '../../api/errors';
+import { withContainer } from '../../api/spec-edits';
 import type { EngineClient } from '../../client/engine-client';
 import { fromBase64 } from '../../simulation/runtime/base64';
 import { stackLabel } from '../../stack';
 import { nextVersionName } from '../../stack/releases/versions';
 import type { Write } from '../../trials/run/prepared/prepare';
-import { serviceContainerSpec, withContainerFields } from '../../views/model/forms/service-settings';
+import { serviceContainerSpec } from '../../views/model/forms/service-settings';
 import { t } from '../../views/model/l10n';
 import { mapRollbackUsers } from '../../views/model/rollback';
 import { usersByName, usersText } from '../../views/model/rows/data-rows';
@@ -142,7 +143,7 @@ const remove = (type: DataType) => async (app: App, input: CommandInput) => {
 /** Returns the spec with another version of a secret or config, mounted at the same paths. */
 function withVersion(spec: ServiceSpec, old: string, { id, name }: Version): ServiceSpec {
   const { Secrets, Configs, Privileges } = serviceContainerSpec(spec);
-  return withContainerFields(spec, {
+  return withContainer(spec, {
     ...(Secrets && {
       Secrets: Secrets.map((secret) =>
         secret.SecretID === old ? { ...secret, SecretID: id, SecretName: name } : secret,

@@ -2,6 +2,7 @@
 
 import { afterEach, expect, it } from 'vitest';
 import type { NodeSpec, ServiceSpec } from '../../api';
+import { withForceUpdate } from '../../api/spec-edits';
 import type { EngineClient } from '../../client/engine-client';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { deployStack, removeStack } from '../../stack';
@@ -18,7 +19,7 @@ import { changesOf, deploymentChanges } from '../../trials/run/prepared/changes'
 import { prepareDeployment } from '../../trials/run/prepared/deployment';
 import type { Write } from '../../trials/run/prepared/prepare';
 import { prepareChange, preparedRequests } from '../../trials/run/prepared/prepare';
-import { withForceUpdate, withReplicaCount } from '../../views/model/forms/spec';
+import { withReplicaCount } from '../../views/model/forms/spec';
 import { forecastText, isDangerous } from './forecast-text';
 
 // Only the original swarm gets this image catalogue. The forecast's copy must infer from the tasks that the image

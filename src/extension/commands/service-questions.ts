@@ -1,16 +1,11 @@
 import type { NetworkResource, ServiceSpec } from '../../api';
+import { withContainer } from '../../api/spec-edits';
 import { shownText } from '../../formats/credentials';
 import { isEncrypted } from '../../observation/observation';
 import { checkServiceName } from '../../views/model/forms/checks';
 import { commonNetwork } from '../../views/model/forms/new-service';
 import type { Setting, SettingGroup } from '../../views/model/forms/service-settings';
-import {
-  allSettings,
-  applyForm,
-  mainSettings,
-  serviceContainerSpec,
-  withContainerFields,
-} from '../../views/model/forms/service-settings';
+import { allSettings, applyForm, mainSettings, serviceContainerSpec } from '../../views/model/forms/service-settings';
 import type { Mode } from '../../views/model/forms/spec';
 import { emptyService, isGlobal, replaceNetworks, replicas, withMode } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
@@ -237,7 +232,7 @@ export async function withFields(
 }
 
 const withImageOrPlaceholder = (spec: ServiceSpec): ServiceSpec =>
-  withContainerFields(spec, { Image: serviceContainerSpec(spec).Image || 'IMAGE' });
+  withContainer(spec, { Image: serviceContainerSpec(spec).Image || 'IMAGE' });
 
 /** Returns the questions of *Create Service*. A name and an image suffice; *More…* opens all other settings. */
 export function createQuestions(app: App) {
@@ -263,8 +258,7 @@ export function createQuestions(app: App) {
         TaskTemplate.Networks?.some(({ Target }) => Target === name) &&
         !serviceNetworks(app).some(({ Name }) => Name === name),
     );
-  const flagsOf = (spec: ServiceSpec) =>
-    JSON.stringify(withContainerFields({ ...spec, Name: '' }, { Image: '', Args: [] }));
+  const flagsOf = (spec: ServiceSpec) => JSON.stringify(withContainer({ ...spec, Name: '' }, { Image: '', Args: [] }));
   const first: TypeQuestion<ServiceSpec> = {
     kind: 'type',
     title: '',
@@ -289,7 +283,7 @@ export function createQuestions(app: App) {
       if (flagsOf(spec) !== flags) return spec;
       // Keep the settings when the user goes back to change the name or image.
       const { Image, Args } = serviceContainerSpec(spec);
-      return withContainerFields({ ...before, Name: spec.Name }, { Image, ...(Args && { Args }) });
+      return withContainer({ ...before, Name: spec.Name }, { Image, ...(Args && { Args }) });
     },
   };
   const done = (spec: ServiceSpec) => ({

@@ -1,5 +1,5 @@
 import type { ServiceSpec } from '../../api';
-import { withForceUpdate } from '../../views/model/forms/spec';
+import { withForceUpdate } from '../../api/spec-edits';
 import { t } from '../../views/model/l10n';
 import type { WizardQuestion } from '../wizard/wizard';
 

@@ -1,8 +1,9 @@
 import type { Mount, ServiceSpec } from '../../api';
+import { withContainer } from '../../api/spec-edits';
 import { parseMount } from '../../terminal/docker/flags/mount';
 import { parseReference } from '../../terminal/docker/flags/references';
 import type { DataListing } from '../../views/model/data-listing';
-import { serviceContainerSpec, withContainerFields } from '../../views/model/forms/service-settings';
+import { serviceContainerSpec } from '../../views/model/forms/service-settings';
 import { parsePairs } from '../../views/model/forms/units';
 import { t } from '../../views/model/l10n';
 import { toKeyValueStrings } from './docker-command';
@@ -46,7 +47,7 @@ export function serviceLists(data: DataListing, folder: string) {
       title: t('Environment'),
       prompt: t('Enter one environment variable, such as DB=go-demo-db'),
       read: (spec) => serviceContainerSpec(spec).Env ?? [],
-      write: (entries, spec) => withContainerFields(spec, { Env: checkedPairs(entries) }),
+      write: (entries, spec) => withContainer(spec, { Env: checkedPairs(entries) }),
     },
     secrets: {
       flag: 'secret',
@@ -58,7 +59,7 @@ export function serviceLists(data: DataListing, folder: string) {
       choices: choices('secret'),
       read: (spec) => (serviceContainerSpec(spec).Secrets ?? []).map(referenceText),
       write: (entries, spec) =>
-        withContainerFields(spec, {
+        withContainer(spec, {
           Secrets: parseChanged(entries, serviceContainerSpec(spec).Secrets, referenceText, (entry) => {
             const { id, name, file } = reference('secret', entry);
             return { File: file, SecretID: id, SecretName: name };
@@ -75,7 +76,7 @@ export function serviceLists(data: DataListing, folder: string) {
       choices: choices('config'),
       read: (spec) => (serviceContainerSpec(spec).Configs ?? []).map(referenceText),
       write: (entries, spec) =>
-        withContainerFields(spec, {
+        withContainer(spec, {
           Configs: parseChanged(entries, serviceContainerSpec(spec).Configs, referenceText, (entry) => {
             const { id, name, file } = reference('config', entry);
             return { File: file, ConfigID: id, ConfigName: name };
@@ -92,7 +93,7 @@ export function serviceLists(data: DataListing, folder: string) {
           readMount(entry, folder),
         );
         if (new Set(Mounts.map(({ Target }) => Target)).size < Mounts.length) throw new Error('duplicate mount target');
-        return withContainerFields(spec, { Mounts });
+        return withContainer(spec, { Mounts });
       },
     },
     labels: {

@@ -1,10 +1,11 @@
 import type { Service, ServiceSpec } from '../../api';
+import { withContainer } from '../../api/spec-edits';
 import { closestSpelling } from '../../formats/spelling';
 import { splitWords } from '../../formats/words';
 import type { FormPlace } from '../../terminal/docker/service/typed';
 import type { NewService } from '../../views/model/forms/new-service';
 import { newServices, withSleep } from '../../views/model/forms/new-service';
-import { mainSettings, serviceContainerSpec, withContainerFields } from '../../views/model/forms/service-settings';
+import { mainSettings, serviceContainerSpec } from '../../views/model/forms/service-settings';
 import { emptyService, withNetwork } from '../../views/model/forms/spec';
 import { joinWords } from '../../views/model/forms/units';
 import { t } from '../../views/model/l10n';
@@ -52,7 +53,7 @@ export async function typedServices(
       return {
         label: choice.image === '' ? choice.name : joinWords([choice.image, ...choice.args]),
         purpose: choice.purpose,
-        spec: choice.args.length > 0 ? withContainerFields(named, { Args: choice.args }) : named,
+        spec: choice.args.length > 0 ? withContainer(named, { Args: choice.args }) : named,
         resolvesImage,
         missingNetworks,
       };

@@ -1,5 +1,6 @@
 import type { ServiceSpec } from '../../api';
-import { serviceContainerSpec, withContainerFields } from '../../views/model/forms/service-settings';
+import { withContainer } from '../../api/spec-edits';
+import { serviceContainerSpec } from '../../views/model/forms/service-settings';
 import { t } from '../../views/model/l10n';
 import { isRequirementMet, listRequirements, usualVariable } from '../../views/model/required-variables';
 import type { WizardQuestion } from '../wizard/wizard';
@@ -27,7 +28,7 @@ function variableQuestion(index: number): WizardQuestion<ServiceSpec> {
   const withValue = (text: string, spec: ServiceSpec) => {
     const { name } = variableOf(spec);
     const others = (serviceContainerSpec(spec).Env ?? []).filter((entry) => keyOfPair(entry) !== name);
-    return withContainerFields(spec, { Env: text === '' ? others : [...others, `${name}=${text}`] });
+    return withContainer(spec, { Env: text === '' ? others : [...others, `${name}=${text}`] });
   };
 
   const prompt = (spec: ServiceSpec) => {

@@ -1,13 +1,13 @@
 import * as vscode from 'vscode';
 import type { LabServicePast, Service, ServiceSpec } from '../../api';
 import { messageOf } from '../../api/errors';
+import { withForceUpdate } from '../../api/spec-edits';
 import { formatMessage } from '../../formats/message';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { parseTimestamp } from '../../simulation/runtime';
 import type { SentStep } from '../../trials/run/prepared/apply';
 import { batched } from '../../views/batched';
 import { rewordEngineError } from '../../views/model/forms/plain-words';
-import { withForceUpdate } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
 import { fingerprintOf, offersRollback, rollbackLabel } from '../../views/model/rollback';
 import { shortImage } from '../../views/model/rows/node-rows';

@@ -46,7 +46,7 @@ export async function remove(
     return { stack };
   }
 
-  const write: Write = (to) => removeStack(to, stack, { out() {}, err() {} });
+  const write: Write = (to) => removeStack(to, stack, {});
   return runChange(app, client, {
     question: t('Remove the stack {0}?', stack),
     button: t('Remove'),

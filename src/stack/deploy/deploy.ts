@@ -21,9 +21,9 @@ export interface StackHost {
   /** Reads the file of a secret or config by absolute path. Throws an Error with a Node-style `code`. */
   read(path: string): Promise<Uint8Array>;
   /** Receives Docker's standard output, including newlines. */
-  out(text: string): void;
+  out?(text: string): void;
   /** Receives Docker's standard error. */
-  err(text: string): void;
+  err?(text: string): void;
   /** Aborts before the next request. As in Docker, completed steps aren't undone. */
   readonly signal?: AbortSignal;
 }
@@ -141,7 +141,7 @@ class Deployment {
       const request = convertNetwork(stack, name, this.config.networks[name]);
       if (known.has(request.Name)) continue;
       this.#checkCancelled();
-      this.host.out(`Creating network ${request.Name}\n`);
+      this.host.out?.(`Creating network ${request.Name}\n`);
       await deployStep(`failed to create network ${request.Name}`, () => this.client.networks.create(request));
     }
   }
@@ -177,7 +177,7 @@ class Deployment {
         const { ID, Version } = existing;
         await deployStep(`failed to update ${kind} ${spec.Name}`, () => api.update(ID, Version.Index, spec));
       } else {
-        this.host.out(`Creating ${kind} ${spec.Name}\n`);
+        this.host.out?.(`Creating ${kind} ${spec.Name}\n`);
         const { ID } = await deployStep(`failed to create ${kind} ${spec.Name}`, () => api.create(spec));
         this.#created[`${kind}s`].set(spec.Name, ID);
       }
@@ -229,7 +229,7 @@ class Deployment {
 
   async #create(given: ServiceSpec): Promise<string> {
     const { resolveImage = 'always', registryAuth } = this.options;
-    this.host.out(`Creating service ${given.Name}\n`);
+    this.host.out?.(`Creating service ${given.Name}\n`);
     const auth = registryAuth?.(given.TaskTemplate.ContainerSpec?.Image ?? '');
     // Like Docker, don't print the registry lookup's warning for a new service.
     const spec =
@@ -248,7 +248,7 @@ class Deployment {
   async #update(service: Service, given: ServiceSpec): Promise<string> {
     const { resolveImage = 'always', registryAuth, finish } = this.options;
     const name = given.Name;
-    this.host.out(`Updating service ${name} (id: ${service.ID})\n`);
+    this.host.out?.(`Updating service ${name} (id: ${service.ID})\n`);
     const image = given.TaskTemplate.ContainerSpec?.Image ?? '';
     const auth = registryAuth?.(image);
     const isSame = image === service.Spec.Labels?.[imageLabel];
@@ -269,7 +269,7 @@ class Deployment {
     const { Warnings } = await deployStep(`failed to update service ${name}`, () =>
       this.client.services.update(service.ID, service.Version.Index, keepStoredForms(spec, service.Spec), {}, auth),
     );
-    for (const line of [...(Warnings ?? []), ...(warning ? [warning] : [])]) this.host.err(`${line}\n`);
+    for (const line of [...(Warnings ?? []), ...(warning ? [warning] : [])]) this.host.err?.(`${line}\n`);
     return service.ID;
   }
 }

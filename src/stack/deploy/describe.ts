@@ -1,5 +1,6 @@
 import type { ServiceSpec } from '../../api';
 import { descriptionLabel } from '../../api';
+import { withContainer } from '../../api/spec-edits';
 import type { EngineClient } from '../../client/engine-client';
 import { readDescription } from '../../simulation/daemon/images/description';
 import type { ComposeConfig, ComposeService } from '../compose/types';
@@ -37,8 +38,7 @@ export function descriptionsOf({ services }: ComposeConfig, stack: string): Read
 export function withDescription(spec: ServiceSpec, text: string | undefined): ServiceSpec {
   const container = spec.TaskTemplate.ContainerSpec;
   if (text === undefined || !container) return spec;
-  const ContainerSpec = { ...container, Labels: { ...container.Labels, [descriptionLabel]: text } };
-  return { ...spec, TaskTemplate: { ...spec.TaskTemplate, ContainerSpec } };
+  return withContainer(spec, { Labels: { ...container.Labels, [descriptionLabel]: text } });
 }
 
 /** Returns the image descriptions to deploy. A real engine gets none. */

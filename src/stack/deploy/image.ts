@@ -83,10 +83,8 @@ export function digestWarning(image: string): string {
 export function withImageOf(other: TaskSpec, spec: ServiceSpec): ServiceSpec {
   const { ContainerSpec, Placement } = spec.TaskTemplate;
   const Platforms = other.Placement?.Platforms;
-  const TaskTemplate = {
-    ...spec.TaskTemplate,
+  return withTask(spec, {
     ContainerSpec: { ...ContainerSpec, Image: other.ContainerSpec?.Image ?? '' },
     ...(!sameSpec(Platforms, Placement?.Platforms) && { Placement: { ...Placement, Platforms } }),
-  };
-  return { ...spec, TaskTemplate };
+  });
 }

@@ -17,7 +17,7 @@ export async function removeStack(client: EngineClient, stack: string, host: Pri
   const secrets = await deployStep('', () => client.secrets.list(filters));
   const configs = await deployStep('', () => client.configs.list(filters));
   if (services.length + networks.length + secrets.length + configs.length === 0) {
-    host.err(`Nothing found in stack: ${stack}\n`);
+    host.err?.(`Nothing found in stack: ${stack}\n`);
     return true;
   }
   const done = [
@@ -56,12 +56,12 @@ async function removeAll(
 ): Promise<boolean> {
   let all = true;
   for (const { id, name } of objects) {
-    host.out(`Removing ${kind} ${name}\n`);
+    host.out?.(`Removing ${kind} ${name}\n`);
     try {
       await remove(id);
     } catch (error) {
       all = false;
-      host.err(`Failed to remove ${kind} ${id}: ${daemonText(error)}`);
+      host.err?.(`Failed to remove ${kind} ${id}: ${daemonText(error)}`);
     }
   }
   return all;

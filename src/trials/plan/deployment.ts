@@ -89,12 +89,11 @@ export async function deploy(
     sent.set(Name, wanted);
     return spec;
   };
-  const silent = () => {};
   const refusal = await deployStack(
     client,
     config,
     { stack, prune, finish, createsFolders: trial.isExact ? false : undefined },
-    { read, out: silent, err: silent, signal },
+    { read, signal },
   ).then(
     () => undefined,
     (error: Error) => error.message,

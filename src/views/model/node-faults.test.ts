@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { withForceUpdate } from '../../api/spec-edits';
 import { EngineClient } from '../../client/engine-client';
 import type { OpenSimulation } from '../../client/simulation';
 import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { second } from '../../simulation/runtime';
 import { ClusterModel } from './cluster-model';
-import { withForceUpdate } from './forms/spec';
 import { listMissingRecords, readNetworkDbs } from './network-db';
 import { NodeRows } from './rows/node-rows';
 import { colors } from './rows/rows';

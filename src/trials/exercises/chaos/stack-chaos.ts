@@ -40,8 +40,7 @@ export async function tryChaos({ stack, ...target }: ChaosTarget, options: Chaos
   return withCopy({ ...settings, ...ofStack }, async ({ trial, uncopied, assumptions, guesses }) => {
     const recorder = new RolloutRecorder(trial);
     if (stack) {
-      const silent = { out: () => {}, err: () => {}, read: stack.read, signal };
-      await deployStack(trial.client, stack.loaded.config, { stack: stack.stack }, silent);
+      await deployStack(trial.client, stack.loaded.config, { stack: stack.stack }, { read: stack.read, signal });
       applyGuesses(trial, guesses);
     }
 

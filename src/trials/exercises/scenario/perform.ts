@@ -22,7 +22,7 @@ export async function perform(trial: TrialCluster, action: Acting, files: StackF
       return deploy(trial, action, files);
     case 'remove': {
       const told: string[] = [];
-      const isDone = await removeStack(client, action.stack, { out: () => {}, err: (text) => void told.push(text) });
+      const isDone = await removeStack(client, action.stack, { err: (text) => void told.push(text) });
       if (!isDone || told.length > 0) throw new Error(told.join('').trim());
       return;
     }
@@ -74,9 +74,8 @@ async function deploy({ client }: TrialCluster, action: Of<'deploy'>, files: Sta
   const { loaded, read } = await loadForDeployment(action.files, { ...files, env: { ...files.env, ...action.env } });
   const { refusal } = beforeDeploy(loaded);
   if (refusal !== undefined) throw new Error(refusal);
-  const silent = () => {};
   const { stack, prune } = action;
-  await deployStack(client, loaded.config, { stack, prune }, { read, out: silent, err: silent });
+  await deployStack(client, loaded.config, { stack, prune }, { read });
 }
 
 async function change(trial: TrialCluster, name: string, edit: Parameters<TrialCluster['changeService']>[1]) {

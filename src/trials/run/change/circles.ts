@@ -7,8 +7,6 @@ import { findObjectsOfCircles } from '../../../stack/project/together';
 import type { TrialCluster } from '../../copy/trial-cluster';
 import type { StackInput } from '../../plan/inputs';
 
-const silent = () => {};
-
 /** Creates those objects as their own stacks would. */
 export async function createObjectsOfCircles({ client }: TrialCluster, stacks: readonly StackInput[]): Promise<void> {
   for (const { owner, section, key } of findObjectsOfCircles(stacks)) {
@@ -17,9 +15,9 @@ export async function createObjectsOfCircles({ client }: TrialCluster, stacks: r
     const creating =
       section === 'networks'
         ? client.networks.create(convertNetwork(stack, key, loaded.config.networks[key]))
-        : deployStack(client, alone, { stack }, { read, out: silent, err: silent });
+        : deployStack(client, alone, { stack }, { read });
 
     // The stack's own deployment reports why Docker refuses the object.
-    await creating.catch(silent);
+    await creating.catch(() => {});
   }
 }

@@ -1,6 +1,8 @@
 // Makes a copy run the stacks as they were before a change, so that it stands for the user's swarm.
+
 import { isEqual } from 'es-toolkit/predicate';
 import type { LabFiles } from '../../../api';
+import { withForceUpdate } from '../../../api/spec-edits';
 import { say } from '../../../formats/message';
 import { shortList } from '../../../observation/swarm-problem';
 import { sameSpec } from '../../../simulation/swarm/orchestrator/spec-equality';
@@ -102,7 +104,7 @@ export class EarlierState {
       const { ID, Version, Spec, PreviousSpec = Spec } = await trial.client.services.inspect(name);
       if (!sameSpec(Spec.TaskTemplate, PreviousSpec.TaskTemplate)) continue;
 
-      const restarted = { ...Spec, TaskTemplate: { ...Spec.TaskTemplate, ForceUpdate: 1 } };
+      const restarted = withForceUpdate(Spec);
       await trial.client.services.update(ID, Version.Index, restarted);
       sent.set(name, restarted);
       reasons.set(name, say('an edit of the mounted {0}, for which a restart is assumed', names));

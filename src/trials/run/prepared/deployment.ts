@@ -23,7 +23,7 @@ export async function prepareDeployment(
   { config, read, specs, ...options }: DeploymentInputs,
 ): Promise<PreparedChange<DeployedService[]>> {
   const finish = specs && (async (spec: ServiceSpec) => withImageOf((specs.get(spec.Name) ?? spec).TaskTemplate, spec));
-  const write = (to: EngineClient) => deployStack(to, config, { ...options, finish }, { read, out() {}, err() {} });
+  const write = (to: EngineClient) => deployStack(to, config, { ...options, finish }, { read });
   const change = await prepareChange(client, write, options.running);
 
   // The deployment creates a service because it wasn't running. If one has appeared since, that is a conflict.

@@ -1,8 +1,8 @@
 import type { ContainerSpec, HealthConfig, Resources, ServiceSpec, UpdateConfig } from '../../../api';
+import { withContainer, withTask } from '../../../api/spec-edits';
 import { formatDuration, parseDuration } from '../../../formats/duration';
 import { formatCpus, formatSize, parseCpus, parseSize } from '../../../formats/size';
 import { quoteIfNeeded, splitWords } from '../../../formats/words';
-import { withTask } from '../../../stack/deploy/image';
 import { t } from '../l10n';
 import { termHovers } from '../terms';
 import type { Check } from './checks';
@@ -55,10 +55,6 @@ function withTag(image: string): string {
 }
 
 export const serviceContainerSpec = (spec: ServiceSpec): ContainerSpec => spec.TaskTemplate.ContainerSpec ?? {};
-
-export function withContainerFields(spec: ServiceSpec, change: Partial<ContainerSpec>): ServiceSpec {
-  return withTask(spec, { ContainerSpec: { ...serviceContainerSpec(spec), ...change } });
-}
 
 /**
  * Changes the update config. Also writes the default parallelism of 1, because a missing value means "all at once"
@@ -122,7 +118,7 @@ export const mainSettings = {
     prompt: () => t('Image of the tasks, such as nginx or nginx:1.25'),
     read: (spec) => serviceContainerSpec(spec).Image ?? '',
     check: checkImage,
-    write: (text, spec) => withContainerFields(spec, { Image: withTag(text) }),
+    write: (text, spec) => withContainer(spec, { Image: withTag(text) }),
     blame: /image reference|not a valid repository/,
   },
   replicas: {
@@ -193,7 +189,7 @@ function healthTime(field: 'Interval' | 'Timeout' | 'StartPeriod', title: () => 
     read: (spec) => durationOf(health(spec)[field]),
     check: checkDuration(`ContainerSpec: ${field} in HealthConfig cannot be negative`),
     write: (text, spec) =>
-      withContainerFields(spec, { Healthcheck: { ...health(spec), [field]: text === '' ? 0 : parseDuration(text) } }),
+      withContainer(spec, { Healthcheck: { ...health(spec), [field]: text === '' ? 0 : parseDuration(text) } }),
     blame: new RegExp(`${field} in HealthConfig`),
   };
 }
@@ -207,7 +203,7 @@ export const moreSettings: readonly Setting[] = [
     prompt: () => t('Environment variables, separated by spaces, such as DB=go-demo-db GREETING="good day"'),
     read: (spec) => joinWords(serviceContainerSpec(spec).Env ?? []),
     check: checkEnv,
-    write: (text, spec) => withContainerFields(spec, { Env: splitWords(text) }),
+    write: (text, spec) => withContainer(spec, { Env: splitWords(text) }),
   },
   {
     key: 'command',
@@ -219,7 +215,7 @@ export const moreSettings: readonly Setting[] = [
       ),
     read: (spec) => joinWords(serviceContainerSpec(spec).Command ?? []),
     check: checkWords,
-    write: (text, spec) => withContainerFields(spec, { Command: splitWords(text) }),
+    write: (text, spec) => withContainer(spec, { Command: splitWords(text) }),
   },
   {
     key: 'args',
@@ -228,7 +224,7 @@ export const moreSettings: readonly Setting[] = [
     prompt: () => t('Arguments after the image, such as sleep 1000. A stack file calls them "command".'),
     read: (spec) => joinWords(serviceContainerSpec(spec).Args ?? []),
     check: checkWords,
-    write: (text, spec) => withContainerFields(spec, { Args: splitWords(text) }),
+    write: (text, spec) => withContainer(spec, { Args: splitWords(text) }),
   },
   {
     key: 'healthCmd',
@@ -242,9 +238,9 @@ export const moreSettings: readonly Setting[] = [
     check: () => undefined,
     write: (text, spec) => {
       if (text === healthCommand(health(spec))) return spec;
-      if (text.toLowerCase() === 'none') return withContainerFields(spec, { Healthcheck: { Test: ['NONE'] } });
+      if (text.toLowerCase() === 'none') return withContainer(spec, { Healthcheck: { Test: ['NONE'] } });
       const { Test: _old, ...times } = health(spec);
-      return withContainerFields(spec, {
+      return withContainer(spec, {
         Healthcheck: { ...(text !== '' && { Test: ['CMD-SHELL', text] }), ...times },
       });
     },
@@ -272,7 +268,7 @@ export const moreSettings: readonly Setting[] = [
     appliesTo: isChecked,
     read: (spec) => String(health(spec).Retries || ''),
     check: (text) => (/^\d*$/.test(text) ? undefined : t('Enter a whole number.')),
-    write: (text, spec) => withContainerFields(spec, { Healthcheck: { ...health(spec), Retries: Number(text) } }),
+    write: (text, spec) => withContainer(spec, { Healthcheck: { ...health(spec), Retries: Number(text) } }),
   },
   {
     key: 'constraints',
@@ -402,7 +398,7 @@ export const moreSettings: readonly Setting[] = [
     prompt: () => t('Host name of the containers. Templates work here, such as {0}.', '{{.Node.Hostname}}'),
     read: (spec) => serviceContainerSpec(spec).Hostname ?? '',
     check: () => undefined,
-    write: (text, spec) => withContainerFields(spec, { Hostname: text }),
+    write: (text, spec) => withContainer(spec, { Hostname: text }),
   },
 ];
 

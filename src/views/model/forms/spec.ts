@@ -1,5 +1,4 @@
 import type { NetworkCreateRequest, ServiceSpec } from '../../../api';
-import { incremented } from '../../../api/exact-integers';
 import { buildAttachment } from '../../../stack/convert/attachment';
 
 /** The input of the wizard for a new network, as typed. */
@@ -82,9 +81,4 @@ export function replaceNetworks(spec: ServiceSpec, networks: readonly string[]):
   const before = spec.TaskTemplate.Networks ?? [];
   const Networks = networks.map((id) => before.find(({ Target }) => Target === id) ?? buildAttachment(spec, id));
   return { ...spec, TaskTemplate: { ...spec.TaskTemplate, Networks } };
-}
-
-/** Increments `ForceUpdate`, which makes every task outdated (ORCH-82). */
-export function withForceUpdate(spec: ServiceSpec): ServiceSpec {
-  return { ...spec, TaskTemplate: { ...spec.TaskTemplate, ForceUpdate: incremented(spec.TaskTemplate.ForceUpdate) } };
 }
