@@ -1,5 +1,4 @@
 // The service `app` in a running swarm, as the input of a table. All times are seconds.
-import { escapeRegExp } from 'es-toolkit';
 import type { Mount, Node, Service, SwarmInfo, Task, TaskSpec } from '../../../api';
 import { runTaskRules } from '../../../diagnosis/run-rules';
 import type { Row as TaskRow } from '../../../diagnosis/testing/problems';
@@ -73,7 +72,7 @@ export const inTasks =
   };
 
 /** Matches a problem whose text doesn't have these words. */
-export const without = (words: string): RegExp => new RegExp(`^(?!.*${escapeRegExp(words)})`, 's');
+export const without = (words: string): RegExp => new RegExp(`^(?!.*${RegExp.escape(words)})`, 's');
 
 /** Tasks that exit one after the other, and the next one, which waits for its restart delay. */
 export function exits(status: number, { count = 3, from = 0, each = 6 } = {}): TaskRow[] {
