@@ -1,12 +1,11 @@
 import { english } from '../formats/message';
-import { stops } from '../problems/judgement';
 import { withImageRecords } from '../simulation/daemon/images/images-text';
 import { completeProject } from '../trials/analysis/complete';
 import { confineToRepository } from '../trials/analysis/node-paths';
 import { findKnownProfile } from '../trials/analysis/trial';
 import { hasMissingInputs } from '../trials/complete/fitting/complete-stack';
 import { defaultChaosLimits } from '../trials/exercises/chaos/chaos';
-import { judgeChaos, reportOfChaos } from '../trials/exercises/chaos/report';
+import { judgeChaos, reportOfChaos, statusOfChaos } from '../trials/exercises/chaos/report';
 import { tryChaos } from '../trials/exercises/chaos/stack-chaos';
 import { reportText } from '../trials/report/text';
 import { parseDurationOption, wholeNumber } from './arguments';
@@ -67,6 +66,6 @@ export async function chaos(args: readonly string[]): Promise<number> {
     const judgements = judgeChaos(report);
     const text = reportText(reportOfChaos(report, judgements), paletteOf());
     const guessed = report.guessed.map(({ message }) => english(message));
-    return { report: { ...report, guessed }, text, status: Number(judgements.some(stops)) };
+    return { report: { ...report, guessed }, text, status: statusOfChaos(report, judgements) };
   });
 }

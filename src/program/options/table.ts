@@ -357,7 +357,7 @@ export const commands = {
     },
     notes: [
       'It deploys the stack on a simulated copy of the swarm, or else on a simulated swarm that fits the stack. Nodes lose power or their network, packets get lost, containers crash, the registry fails, and updates restart services.',
-      "The exit status is 1 if the effects exceed a limit or a service does not recover, and 2 if a file can't be read or the engine refuses the stack.",
+      "The exit status is 1 if the effects exceed a limit or a service does not recover. It is 2 if a file can't be read, the engine refuses the stack, or only a stand-in exceeds a limit.",
     ],
   },
 

@@ -28,8 +28,12 @@ export class ProbeRounds {
   constructor(copy: CopyView, senders: readonly ProbeSender[]) {
     this.#copy = copy;
     this.#tallies = senders.map((sender) => {
-      const { kind, from, what } = sender;
-      return { sender, probe: { kind, ...(from !== undefined && { from }), what, asked: 0, failed: 0 }, successes: 0 };
+      const { kind, from, what, servers } = sender;
+      return {
+        sender,
+        probe: { kind, ...(from !== undefined && { from }), what, servers, asked: 0, failed: 0 },
+        successes: 0,
+      };
     });
 
     copy.trial.observe(['service', 'task', 'node'], () => {

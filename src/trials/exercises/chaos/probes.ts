@@ -17,6 +17,8 @@ export interface Probe {
   readonly from?: string;
   /** The name to look up, the `HOST:PORT` to connect to, or a route's URL. The host `*` is any node. */
   readonly what: string;
+  /** The services whose tasks answer in turn. */
+  readonly servers: readonly string[];
   asked: number;
   failed: number;
 }
@@ -24,9 +26,7 @@ export interface Probe {
 /** Sends a probe from one task or to one machine, and returns true if it works. */
 export type Attempt = () => boolean;
 
-export interface ProbeSender extends Pick<Probe, 'kind' | 'from' | 'what'> {
-  /** The services whose tasks answer in turn. */
-  readonly servers: readonly string[];
+export interface ProbeSender extends Pick<Probe, 'kind' | 'from' | 'what' | 'servers'> {
   /** Returns one attempt for each place from which the probe can be sent now. */
   attempts(copy: CopyView): readonly Attempt[];
   /**

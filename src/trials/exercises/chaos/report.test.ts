@@ -4,10 +4,11 @@ import { stops } from '../../../problems/judgement';
 import { doubtOf } from '../../../rules/on-copy';
 import { restsOnExample } from '../../../rules/unchecked/stand-in';
 import { reportText } from '../../report/text';
-import { judgeChaos, reportOfChaos } from './report';
+import type { Violation } from './chaos';
+import { judgeChaos, reportOfChaos, statusOfChaos } from './report';
 import type { ChaosResult } from './stack-chaos';
 
-const probe = { kind: 'request', what: '*:80', asked: 120, failed: 30 } as const;
+const probe = { kind: 'request', what: '*:80', servers: ['web'], asked: 120, failed: 30 } as const;
 const failed: ChaosResult = {
   seed: 7,
   lasted: 600_000,
@@ -70,5 +71,22 @@ it('a guess and a gap of the copy are doubts, with which a chaos run passes', ()
   expect(text).toContain('No connection was tested');
   expect(text).toContain(
     'Not checked:\n  We assume that web starts.  [doubt: stand-in]\n  service odd: name conflicts  [doubt: uncopied]\n',
+  );
+});
+
+it.each<[string, Violation, number]>([
+  ['web', { kind: 'down', service: 'web', lasted: 300, allowed: 0 }, 2],
+  ['db', { kind: 'down', service: 'web', lasted: 300, allowed: 0 }, 1],
+  ['web', { kind: 'request', probe, allowed: 0 }, 2],
+  ['db', { kind: 'request', probe, allowed: 0 }, 1],
+  ['db', { kind: 'request', probe: { ...probe, from: 'db' }, allowed: 0 }, 2],
+])('with a stand-in for %s, %j gives the status %d', (service, violation, status) => {
+  const guessed = [doubtOf(restsOnExample, [service], say('It may not start.'))];
+  const result = { ...failed, guessed, violations: [violation] };
+  const judgements = judgeChaos(result);
+
+  expect(statusOfChaos(result, judgements)).toBe(status);
+  expect(reportText(reportOfChaos(result, judgements))).toMatch(
+    status === 1 ? /has failed\n/ : /is undecided\n.*Not checked:\n {2}With a stand-in/s,
   );
 });

@@ -8,6 +8,7 @@ import type { Judgement } from '../../../problems/judgement';
 import { stops } from '../../../problems/judgement';
 import type { Problem } from '../../../problems/problem';
 import { doubtOf } from '../../../rules/on-copy';
+import { restsOnExample } from '../../../rules/unchecked/stand-in';
 import { incompleteCopy } from '../../../rules/unchecked/uncopied';
 import { judge } from '../../judge/judge';
 import { assumedSection } from '../../report/of-plan';
@@ -20,18 +21,34 @@ import type { Probe } from './probes';
 import type { ChaosResult } from './stack-chaos';
 
 export function judgeChaos({ violations, doubts, guessed }: ChaosResult): Judgement[] {
+  const standIns = new Set<string | undefined>(guessed.flatMap(({ services = [] }) => services));
+  const toProblem = (one: Violation): Problem => {
+    const message = describeViolation(one);
+    const services = 'probe' in one ? [one.probe.from, ...one.probe.servers] : [one.service];
+    if (!services.some((service) => standIns.has(service))) return { code: one.kind, level: 'failure', message };
+    return doubtOf(restsOnExample, [], say('With a stand-in in place of the real program: {0}', [message]));
+  };
+
   return judge([
-    ...violations.map((one): Problem => ({ code: one.kind, level: 'failure', message: describeViolation(one) })),
+    ...violations.map(toProblem),
     ...guessed,
     ...doubts.map((error) => doubtOf(incompleteCopy, [], verbatim(error))),
   ]);
+}
+
+const headlines = ['the test has passed', 'the test has failed', 'the test is undecided'] as const;
+
+/** A run in which only stand-ins exceed a limit neither passes nor fails. */
+export function statusOfChaos({ violations }: ChaosReport, judgements: readonly Judgement[]): 0 | 1 | 2 {
+  if (judgements.some(stops)) return 1;
+  return violations.length > 0 ? 2 : 0;
 }
 
 export function reportOfChaos(result: ChaosResult, judgements: readonly Judgement[], words: Words = english): Report {
   const { seed, lasted, probes, violations, assumed, assumedImages } = result;
   // A violation is no cause with a page, so its code would lead nowhere.
   const problems = judgements.filter(stops).map((one) => ({ ...entryOf(one, words), code: undefined }));
-  const isClear = problems.length === 0;
+  const status = statusOfChaos(result, judgements);
 
   const limits = violations.some(({ kind }) => kind === 'ill')
     ? [words(say('Swarmscope simulates only common images. Your own images may behave differently on a real swarm.'))]
@@ -48,7 +65,7 @@ export function reportOfChaos(result: ChaosResult, judgements: readonly Judgemen
 
   return {
     title: words(say('Chaos from seed {0}, for {1}', seed, time(lasted))),
-    verdict: { isClear, headline: isClear ? 'the test has passed' : 'the test has failed' },
+    verdict: { isClear: status === 0, headline: headlines[status] },
     basis: { swarm: [words(say('It ran on a simulated swarm. Use the same seed to repeat it.'))], stacks: [] },
     problems,
     counts: [words(countProbes(probes))],
