@@ -1,7 +1,6 @@
 import { english } from '../formats/message';
 import { withImageRecords } from '../simulation/daemon/images/images-text';
 import { completeProject } from '../trials/analysis/complete';
-import { confineToRepository } from '../trials/analysis/node-paths';
 import { findKnownProfile } from '../trials/analysis/trial';
 import { hasMissingInputs } from '../trials/complete/fitting/complete-stack';
 import { defaultChaosLimits } from '../trials/exercises/chaos/chaos';
@@ -37,12 +36,8 @@ export async function chaos(args: readonly string[]): Promise<number> {
   return printTrial(values, async () => {
     const opened = await openOneStack('chaos', values, positionals);
     const { request, outside } = await readRequest(opened, values);
-    const confined = await confineToRepository(request.trial, opened, request);
-    const {
-      stacks: [stack],
-      unread,
-      settings,
-    } = await completeProject(opened, { ...request, trial: confined });
+    const { stacks, unread, settings } = await completeProject(opened, request);
+    const [stack] = stacks;
     if (!stack) throw new Error(unread[0]?.error);
 
     const { cluster, imagesFile, trial } = settings;

@@ -1,4 +1,3 @@
-import { profileFor } from '../../api';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
@@ -20,8 +19,7 @@ async function openCopy(
   const title = t('Creating a simulated copy of {0}. The real swarm isn’t changed.', name);
   const copy = await notifyProgress({ title, cancellable: true }, async (_, signal) => {
     const cluster = await readCluster(app.client);
-    const profile = profileFor(cluster.engine);
-    const made = await trials.run('copySwarm', { cluster, profile, host: timers, signal });
+    const made = await trials.run('copySwarm', { cluster, host: timers, signal });
     return signal.aborted ? undefined : made;
   });
   if (!copy) return undefined;

@@ -1,4 +1,3 @@
-import { profileFor } from '../../api';
 import { lookUpInTasks } from '../../diagnosis/probe/ask';
 import { LeftBehind, probeImage } from '../../diagnosis/probe/temporary';
 import { readCluster } from '../../stack/snapshot/read-swarm';
@@ -20,8 +19,7 @@ export function realSwarm(app: App, name: string): RealSwarm {
     name,
     async expect(questions, signal) {
       const cluster = await readCluster(app.session.clientForCommand());
-      const profile = profileFor(cluster.engine);
-      return trials.run('expectedAnswers', { cluster, profile, host: timers, signal, questions });
+      return trials.run('expectedAnswers', { cluster, host: timers, signal, questions });
     },
     async ask(questions, options) {
       isConfirmed ||= await confirm(

@@ -1,5 +1,4 @@
 import * as vscode from 'vscode';
-import { profileFor } from '../../api';
 import { readObservation } from '../../diagnosis';
 import type { ProbeResult } from '../../diagnosis/probe/probe';
 import { announcementOf, planProbe, probe, probeableNetworks } from '../../diagnosis/probe/probe';
@@ -177,9 +176,8 @@ export class DoctorTab implements Tab {
       readCluster(client),
       real === undefined ? client.lab.state() : undefined,
     ]);
-    const profile = profileFor(cluster.engine);
     const known = { ...cluster, nodeVolumes: this.#results?.swarm.nodeVolumes };
-    return trials.run('whatIf', { cluster: known, profile, state, host: timers, signal, progress: this.#progress });
+    return trials.run('whatIf', { cluster: known, state, host: timers, signal, progress: this.#progress });
   }
 
   /** Probes a network that the user picks. Returns undefined if the user declines. */

@@ -7,7 +7,6 @@ import { shortList } from '../../observation/swarm-problem';
 import { combinedConfig } from '../../stack/project/together';
 import type { CompletedStack } from '../../trials/analysis/analysis';
 import { completeProject } from '../../trials/analysis/complete';
-import { confineToRepository } from '../../trials/analysis/node-paths';
 import { withExpandedPaths } from '../../trials/complete/fitting/path-templates';
 import { missingPrerequisites } from '../../trials/complete/fitting/prerequisites';
 import type { UnreadStack } from '../../trials/complete/repository/complete-stacks';
@@ -118,8 +117,7 @@ async function readStacks(documents: StackDocuments, chosen: readonly ChosenStac
 
   const inputs = withoutDescribedSwarm(editorInputs(sources, chosen[0]?.file ?? vscode.Uri.file('/')));
   const [opened, request] = requestFor({ ...inputs, assumesAll: true });
-  const trial = await confineToRepository(request.trial, opened, request);
-  const completed = await completeProject(opened, { ...request, trial });
+  const completed = await completeProject(opened, request);
   for (const { stack, error } of completed.unread) fail(stack, error);
 
   const stacks: (ChosenStack & CompletedStack)[] = [];
@@ -130,7 +128,7 @@ async function readStacks(documents: StackDocuments, chosen: readonly ChosenStac
       (error) => fail(complete.stack, error),
     );
   }
-  return { stacks, unread, disk: trial.disk };
+  return { stacks, unread, disk: completed.settings.trial.disk };
 }
 
 const additionsFor = (client: EngineClient, stacks: readonly ReadStack[]) =>

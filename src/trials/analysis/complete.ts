@@ -21,6 +21,7 @@ import type { AnalysisRequest, CompletedStack, TrialRequest } from './analysis';
 import { followDeployer } from './deployer';
 import { readFootprints } from './footprint';
 import { findSurroundings } from './influence';
+import { confineToRepository } from './node-paths';
 import type { ReadStack } from './read-stacks';
 import { readStacks } from './read-stacks';
 import type { Round } from './rounds';
@@ -64,7 +65,8 @@ export async function completeRound(round: Round, request: RequestWithTrial) {
 
 /** Runs the analysis only until the stacks are complete, for a caller that deploys them itself. */
 export async function completeProject(opened: OpenedProject, request: RequestWithTrial) {
-  const settings = { ...(await readSettings(opened.stacks[0]?.project, request)), trial: request.trial };
+  const stated = await readSettings(opened.stacks[0]?.project, request);
+  const settings = { ...stated, trial: await confineToRepository(request.trial, opened, stated) };
   const read = await readStacks(opened, settings);
   const { stacks, unread } = await completeRound({ stacks: read.stacks, neighbours: [] }, settings);
 

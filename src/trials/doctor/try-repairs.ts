@@ -8,19 +8,17 @@ import { joinSentences } from '../../observation/fixes';
 import { isJob } from '../../observation/observation';
 import type { Fix, TaskStep } from '../../problems/fix';
 import { runsNowhere } from '../../rules/placement/runs-nowhere';
-import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { ClusterView } from '../../stack/checks';
 import { editedSpec } from '../../stack/fixes/spec-steps';
 import { settle } from '../copy/settled';
 import { statesOf } from '../copy/sick-services';
 import type { TrialCluster } from '../copy/trial-cluster';
+import type { CopySettings } from '../copy/with-copy';
 import { withCopy } from '../copy/with-copy';
 import { withRivals } from './repair-scope';
 
-export interface RepairOptions {
+export interface RepairOptions extends Pick<CopySettings, 'host' | 'signal'> {
   readonly cluster: ClusterView & Partial<Pick<Observation, 'now'>>;
-  readonly host: HostTimers;
-  readonly signal?: AbortSignal | undefined;
 }
 
 /** The most fixes that one report tries. Each needs a copy of its own. */

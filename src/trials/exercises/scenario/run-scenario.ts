@@ -2,8 +2,6 @@ import { isTerminal } from '../../../api';
 import { lastingTime } from '../../../diagnosis/state';
 import { formatDuration } from '../../../formats/duration';
 import type { Message } from '../../../formats/message';
-import type { HostTimers } from '../../../simulation/engine/lifecycle/pacer';
-import type { Files } from '../../../simulation/unix/files';
 import type { ClusterView } from '../../../stack/checks';
 import { scopedName } from '../../../stack/convert/namespace';
 import type { StackFiles } from '../../../stack/deploy/read';
@@ -16,6 +14,7 @@ import type { TrialCluster } from '../../copy/trial-cluster';
 import { waitingTasks } from '../../copy/waiting-tasks';
 import type { Copy } from '../../copy/with-copy';
 import { withCopy } from '../../copy/with-copy';
+import type { TrialSettings } from '../../plan/inputs';
 import { applyGuesses } from '../../run/change/precedents';
 import { findAssumed } from '../../run/stacks/plan-stacks';
 import { expectationFailure } from './judge';
@@ -42,16 +41,10 @@ interface TestFailure {
   readonly at: number;
 }
 
-export interface RunOptions {
-  readonly host: HostTimers;
+export interface RunOptions extends Pick<TrialSettings, 'host' | 'disk' | 'images' | 'signal'> {
   readonly files: StackFiles;
-  /** Files beside the stacks, which their services may mount. */
-  readonly disk?: Files;
   /** A swarm to copy in place of the cluster that the scenario describes. */
   readonly swarm?: ClusterView | undefined;
-  /** Descriptions of images, as in a file for `--images`. */
-  readonly images?: string | undefined;
-  readonly signal?: AbortSignal;
 }
 
 /** The milliseconds in which services must settle when a step has no `within`. */
