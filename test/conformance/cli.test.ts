@@ -41,11 +41,20 @@ describe.skipIf(!docker)('the docker CLI (needs docker)', () => {
   });
   afterAll(() => served.stop());
 
+  const run = (line: string) => served.run('bash', ['--norc', '-c', line], 15_000);
+  // A command without a recorded result only prepares the later ones.
+  const preparing: string[] = [];
+
   for (const [index, { line, exit, out, err }] of typed.entries()) {
+    if (exit === undefined) {
+      preparing.push(line);
+      continue;
+    }
+
+    const before = preparing.splice(0);
     it(`recorded command ${index + 1} behaves as on a real engine: ${line}`, async () => {
-      const outcome = await served.run('bash', ['--norc', '-c', line], 15_000);
-      if (exit === undefined) return;
-      const { exit: code, ...streams } = outcome;
+      for (const earlier of before) await run(earlier);
+      const { exit: code, ...streams } = await run(line);
       expect({ exit: code, out: mask(streams.out), err: mask(streams.err) }).toEqual({ exit, out, err });
     });
   }

@@ -42,6 +42,8 @@ export interface TriedProblem extends Decision, Pick<Problem, 'kind' | 'code' | 
   readonly restoring: readonly Fix[];
   /** The fix that writes the comment which accepts it. */
   readonly accepting: readonly Fix[];
+  /** True if `place` is the edit that has caused a problem of another line. */
+  readonly isAtCause?: boolean;
   /** The keys of the problems in the files that it is, or that stand for it. */
   readonly fileProblemKeys: readonly string[];
   /** True if it breaks something, or is a warning that the last commit lacks. It then shows in a closed file too. */
@@ -216,6 +218,7 @@ function markCause(problem: TriedProblem, edit: StackEdit): TriedProblem[] {
     place: { file, line, ...markedPart(document.text.split(lineBreak)[line - 1]) },
     fixes: [],
     fileProblemKeys: [],
+    isAtCause: true,
     isDrawn: true,
   };
   return [marked];
