@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { makeNetwork, makeWeb } from './web-service.mjs';
 
-export const options = { theme: 'dark', viewport: { width: 1280, height: 900 }, settings: { 'swarmscope.speed': 10 } };
+export const options = { theme: 'dark', viewport: { width: 1366, height: 768 }, settings: { 'swarmscope.speed': 10 } };
 export const follows = 'talk';
 
 export default async function walk(workbench, step) {

@@ -304,7 +304,7 @@ export class RolloutPanel implements vscode.Disposable {
         asked,
         rolloutChart,
         outage: trial.outage && formatMessage(trial.outage, t),
-        notes: [...notes, ...trial.doubts],
+        notes: [...notes, ...trial.doubts.map((doubt) => formatMessage(doubt, t))],
       });
     })().catch((error: unknown) => {
       if (!abort.signal.aborted) this.#post({ kind: 'wrong', side, asked, message: messageOf(error), fields: {} });

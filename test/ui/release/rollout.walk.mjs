@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { makeWeb } from '../web-service.mjs';
 
-export const options = { theme: 'dark', viewport: { width: 1280, height: 800 }, settings: { 'swarmscope.speed': 5 } };
+export const options = { theme: 'dark', viewport: { width: 1366, height: 768 }, settings: { 'swarmscope.speed': 5 } };
 
 export default async function walk(workbench, step) {
   const page = () => workbench.webview('#scrubber');

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ServiceSpec, UpdateConfig } from '../../../api';
+import { english } from '../../../formats/message';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { readCluster } from '../../../stack/snapshot/read-swarm';
 import { lowestCapacity } from '../../copy/rollout';
@@ -92,6 +93,10 @@ describe('trying a service update on a copy of the swarm', () => {
 
     expect(statesOf(await tryUpdate(options))).toEqual(['updating', 'completed']);
     expect(statesOf(await tryUpdate({ ...options, isMeantToFail: true }))).toEqual(['updating', 'paused']);
+
+    // Without a running task as evidence, the success rests on a guess.
+    const { doubts } = await tryUpdate({ ...options, cluster: { ...cluster, tasks: undefined } });
+    expect(doubts.map(english)).toEqual([expect.stringContaining('the real config main')]);
   });
 
   it('tryUpdate replaces 200 tasks, ten at a time', async () => {

@@ -5,6 +5,7 @@ import { withContainer } from '../../../api/spec-edits';
 import type { Message } from '../../../formats/message';
 import { isUpdating } from '../../../observation/observation';
 import type { Rollout } from '../../../observation/rollout';
+import { verbatim } from '../../../observation/swarm-problem';
 import type { TrialCluster } from '../../copy/trial-cluster';
 import { describeBriefOutage, outagesOf } from '../../plan/outages';
 import { updateTime } from '../change/stuck';
@@ -24,8 +25,8 @@ export interface UpdateTrial {
   readonly rollout?: Rollout | undefined;
   /** The outage of an update that completes, in the words of a plan. */
   readonly outage?: Message | undefined;
-  /** Errors for the parts of the cluster that couldn't be copied. */
-  readonly doubts: readonly string[];
+  /** The questions about what the copy lacks or has guessed. */
+  readonly doubts: readonly Message[];
 }
 
 export async function tryUpdate({
@@ -38,16 +39,17 @@ export async function tryUpdate({
   const body = isMeantToFail ? withContainer(spec, failingProgram) : spec;
   const requests = [{ method: 'POST', path, body }] as const;
   const afterSending = isMeantToFail ? (trial: TrialCluster) => letFail(trial, service, options.signal) : undefined;
-  const { plan, facts } = await tryForecast({ ...options, requests, afterSending, skipsConnections: true });
+  const { plan, facts, seen } = await tryForecast({ ...options, requests, afterSending, skipsConnections: true });
 
   const rollout = plan.rollouts.find((one) => one.service === service.Spec.Name);
   const isCompleted = rollout?.updates.at(-1)?.state === 'completed' && !isMeantToFail;
   const [outage] = isCompleted ? outagesOf({ rollouts: [rollout], pending: [] }) : [];
+  const guessed = isMeantToFail ? [] : seen.filter(({ kind }) => kind === 'doubt').map(({ message }) => message);
   return {
     refusal: plan.refusal,
     rollout,
     outage: outage?.milliseconds === undefined ? undefined : describeBriefOutage(outage),
-    doubts: facts.uncopied ?? [],
+    doubts: [...(facts.uncopied ?? []).map(verbatim), ...guessed],
   };
 }
 
