@@ -37,7 +37,7 @@ export const tables = [
     ['an unset variable may have the source', mounting('$MOUNT')],
     ['the mount has the long form', mounting({ type: 'volume', target }), withoutFix('harm')],
     ['the fix’s name is taken', { stack: { volumes: { 'db-mysql': {} } } }, 'db-mysql-2:'],
-    ['the image is no database', db({ image: 'acme/app' }), 'warning'],
+    ['the image isn’t a database', db({ image: 'acme/app' }), 'warning'],
     ['the service runs a client', db({ command: 'mysqldump shop' }), 'warning'],
     ['the volume isn’t at the data folder', mounting('/backups'), 'warning'],
     ['a named volume further down has the files', mounting('/var/lib', `rows:${target}`), 'warning'],
@@ -47,6 +47,6 @@ export const tables = [
       db({ volumes: ['d:/backups'] }, { volumes: { d: {} } }),
       /^harm.*Windows drive.*- db-backups:\/backups/s,
     ],
-    ['a drive’s letter is no volume of the stack', mounting('d:/backups'), 'warning'],
+    ['a drive’s letter isn’t a volume of the stack', mounting('d:/backups'), 'warning'],
   ),
 ];

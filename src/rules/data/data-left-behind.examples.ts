@@ -67,7 +67,7 @@ const replacedTasks = table(
   ['the service becomes a global job', { edit: { mode: { GlobalJob: {} } } }],
   ['the service is scaled to 0', { started: '', isReplaced: false }, unused('a')],
   ['the task only restarts during a deployment', { isReplaced: false }],
-  ['the task restarts after a change that is no deployment', { isReplaced: false, facts: { stack: '' } }, mayMove],
+  ['the task restarts after a change that isn’t a deployment', { isReplaced: false, facts: { stack: '' } }, mayMove],
   [
     'the folder has the repository’s own files',
     {
@@ -377,7 +377,7 @@ const renamedServices = table(
   ['the files still have the old service', { keepsOthers: true }],
   ['the new service has another volume', mounting(otherVolume)],
   ['the old service belongs to another stack', { others: { shop_old: { stack: 'blog' } } }],
-  ['the change is no deployment', { facts: { stack: '' }, others: { shop_old: { stack: '' } } }],
+  ['the change isn’t a deployment', { facts: { stack: '' }, others: { shop_old: { stack: '' } } }],
   ['the service is only updated, and the other one stays', { isNew: false, stopped: 'b', service: only('b') }],
   [
     'the whole stack is renamed',
@@ -418,7 +418,7 @@ const grown: ChangeInput = { service: postgres, edit: { replicas: 2 }, kept: 'a'
 const secondReplica = table(
   inPlan,
   ['a database gets a second replica', grown, `harm: ${secondDatabase}`],
-  ['the image is no database', { service: application }],
+  ['the image isn’t a database', { service: application }],
   ['the earlier version is only simulated', presumed, secondDatabase],
   ['it had two replicas before', { kept: 'ab', edit: { replicas: 3 } }],
   ['no second task starts', { started: '' }],
@@ -461,11 +461,11 @@ const summaries = table(
     /^data may stay.*unless the nodes share/,
   ],
   [
-    'such a folder is no longer mounted',
+    'the service no longer mounts such a folder',
     remounting([mayBeShared], []),
     /^data stays behind \(unknown\): folder \S+ on a$/,
   ],
-  ['a shared volume is no longer mounted', remounting([onFileServer], []), /\(shared\): volume rows$/],
+  ['the service no longer mounts a shared volume', remounting([onFileServer], []), /\(shared\): volume rows$/],
   ['the volume is anonymous', mounting(anonymous), /\(anonymous\): the data .* is lost/],
   ['the node is forgotten', { ...scaledUp, stopped: '' }, 'on one of several nodes (a, b), if shop_db starts'],
   ['a second replica starts', { ...grown, stopped: '' }, secondDatabase],

@@ -48,7 +48,7 @@ const databaseInFile = table(
   ['the replicas may open the same files', server({ deploy: { placement: undefined } })],
   ['the storage is shared', server({}, { volumes: { rows: { driver_opts: nfsOptions } } })],
   ['a variable suggests replication', server({ environment: { REPLICATION_MODE: 'on' } })],
-  ['the image is no database', server({ image: 'acme/app' })],
+  ['the image isn’t a database', server({ image: 'acme/app' })],
   ['an unset variable has a mount’s target', server({ volumes: [rows, '/srv/a:/$FOLDER'] })],
   ['an unset variable decides whether the storage is shared', server({ volumes: [`/$DISK/rows:${dataFolder}`] })],
   ['an unset variable has only the place of its backups', server({ volumes: [rows, '/$DISK/a:/backups'] }), 'harm'],

@@ -38,7 +38,7 @@ export const tables = [
     ['the server reads its password before any mounted script', db(scripts), 'harm'],
     ['a mounted script may read another variable', having('postgres:17', 'API_TOKEN', scripts), 'note'],
     ['the variable has the user', having('postgres:17', 'POSTGRES_USER'), /^warning.*as the value/],
-    ['it is no database’s password', having('grafana/grafana', 'GF_SECURITY_ADMIN_PASSWORD'), 'warning'],
+    ['it isn’t a database’s password', having('grafana/grafana', 'GF_SECURITY_ADMIN_PASSWORD'), 'warning'],
     ['it is a tunnel’s token', having('cloudflare/cloudflared', 'TUNNEL_TOKEN'), 'warning'],
     ['a known program listens on no port', having('ngrok/ngrok', 'NGROK_AUTHTOKEN'), 'warning'],
     ['it is an application’s key', having('n8nio/n8n', 'N8N_ENCRYPTION_KEY'), 'warning'],

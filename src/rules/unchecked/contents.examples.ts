@@ -7,7 +7,7 @@ import { unreadContents } from './contents';
 
 interface DeployedObject extends Pick<ChangeFacts, 'isOwnDeployment' | 'state'> {
   readonly kind: 'configs' | 'secrets';
-  /** The entry `site` of the stack file. Absent if the change is no deployment. */
+  /** The entry `site` of the stack file. Absent if the change isn’t a deployment. */
   readonly entry?: { readonly file?: string; readonly external?: boolean; readonly name?: string };
   /** The swarm's object. */
   readonly stored?: { readonly Name: string; readonly Data?: string };
@@ -38,6 +38,6 @@ export const tables = [
     ['the object is a secret', { kind: 'secrets' }, 'deployed secret shop_site'],
     ['swarmscope deploy keeps versions of the contents', { isOwnDeployment: true }],
     ['the swarm is simulated', { state: [] }],
-    ['the change is no deployment', { entry: undefined }],
+    ['the change isn’t a deployment', { entry: undefined }],
   ),
 ];

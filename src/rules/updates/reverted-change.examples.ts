@@ -146,7 +146,7 @@ export const tables = [
     ['it left no traces', noTraces],
     ['the traces are older than that update', { wasRewritten: true }],
     ['it only set a limit', { ...noTraces, running: { deploy: { resources: { limits: { memory: '1G' } } } } }],
-    ['the change is no deployment', { isDeployment: false }],
+    ['the change isn’t a deployment', { isDeployment: false }],
     ['the files set another setting to the earlier value', { files: { hostname: 'app' } }, 'user: root → app'],
     [
       'the files replace a preference that the update has added',

@@ -9,7 +9,7 @@ import { convertServices, loadServices } from './testing/deployment';
 interface TwoStacks extends Partial<ChangeFacts> {
   /** The services of the running stack `shop`. */
   readonly running: FileServices;
-  /** The services that are deployed, by default as `store`. Absent if the change is no deployment. */
+  /** The services that are deployed, by default as `store`. Absent if the change isn’t a deployment. */
   readonly files?: FileServices;
   readonly volumes?: FileServices;
 }
@@ -43,7 +43,7 @@ export const tables = [
     ['the running service belongs to no stack', { givenCluster: { services: [alone] } }],
     ['the swarm is simulated', { state: [] }],
     ['the swarm only stands for an earlier commit', { isPresumedWorking: true }],
-    ['the change is no deployment', { files: undefined }],
+    ['the change isn’t a deployment', { files: undefined }],
     ['the copy has its own port', { files: { web: { ports: ['81:80'] } } }, 'note'],
   ),
   table(

@@ -20,6 +20,6 @@ export const tables = [
     ['the variable is set', { env: { MODE: 'beta' } }],
     ['the service runs with the default', { cluster: running('MODE=test') }],
     ['no swarm is known', { cluster: undefined }],
-    ['the change is no deployment', { stack: undefined, env: undefined }],
+    ['the change isn’t a deployment', { stack: undefined, env: undefined }],
   ),
 ];

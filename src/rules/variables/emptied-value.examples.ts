@@ -19,7 +19,7 @@ export const tables = [
     ['the variable is set', { env: { PASSWORD: 'hunter3' } }],
     ['the running value is empty too', { cluster: running('PASSWORD=') }],
     ['no swarm is known', { cluster: undefined }],
-    ['the change is no deployment', { stack: undefined, env: undefined }],
+    ['the change isn’t a deployment', { stack: undefined, env: undefined }],
   ),
   table(
     onSwarm(emptiedValue),
