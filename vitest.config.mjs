@@ -1,12 +1,12 @@
 import fs from 'node:fs';
 import { defineConfig } from 'vitest/config';
-import { files, root } from './scripts/lib.mjs';
+import { root } from './scripts/lib.mjs';
 import { runsInSuite, suiteOfUnitFile, unitFiles } from './scripts/test/suites.mjs';
 import './test/own-environment.mjs';
 
-/** The tests of the extension and the client that replace a module, a global or the timers. */
-const editor = files('src', (file) => /^src\/(?:extension|client)\/.*\.test\.ts$/.test(file)).filter((file) =>
-  /\bvi\.(?:doMock|mock|stubGlobal|useFakeTimers)\b/.test(fs.readFileSync(`${root}/${file}`, 'utf8')),
+/** The tests that replace a module. Only Vitest's own module runner can do that. */
+const mocking = unitFiles().filter((file) =>
+  /\bvi\.(?:doMock|mock|resetModules)\b/.test(fs.readFileSync(`${root}/${file}`, 'utf8')),
 );
 
 /** This test waits for finalizers, which may stop coming in a process that has run many other files. */
@@ -26,9 +26,26 @@ const withoutGuests = [
 
 /**
  * V8's options for less garbage collection: a test's cluster dies in the young generation, and functions keep their
- * bytecode.
+ * bytecode. A second thread wouldn't help, because the other worker has the other processor.
  */
-const lessCollecting = ['--min-semi-space-size=64', '--max-semi-space-size=64', '--no-flush-bytecode'];
+const lessCollecting = [
+  '--min-semi-space-size=64',
+  '--max-semi-space-size=64',
+  '--initial-old-space-size=1024',
+  '--no-flush-bytecode',
+  '--single-threaded-gc',
+];
+
+/**
+ * Node itself loads the modules, and the files of a worker share them, because reloading them takes as long as the
+ * tests. So a test helper exports its hooks as functions: a hook that it registered while loading would apply to one
+ * file only.
+ */
+const sharingModules = {
+  isolate: false,
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+  execArgv: [...lessCollecting, '--import', new URL('test/load-typescript.mjs', import.meta.url).href],
+};
 
 export default defineConfig({
   test: {
@@ -47,26 +64,20 @@ export default defineConfig({
     fsModuleCache: true,
     projects: [
       {
-        // The files of a worker share their modules, because reloading them takes as long as the tests. So a test
-        // helper exports its hooks as functions: a hook that it registered while loading would apply to one file only.
         extends: true,
         test: {
+          ...sharingModules,
           name: 'core',
-          execArgv: lessCollecting,
           include: ['src/**/*.test.ts', 'test/*.test.ts', 'test/conformance/**/*.test.ts'],
-          exclude: [...editor, finalizers, outOfMemory, ...withoutGuests],
-          isolate: false,
-          setupFiles: ['test/guests.mjs', 'test/plain-exports.mjs'],
+          exclude: [...mocking, finalizers, outOfMemory, ...withoutGuests],
+          setupFiles: ['test/guests.mjs'],
         },
       },
-      {
-        extends: true,
-        test: { name: 'no-guests', include: withoutGuests, isolate: false, setupFiles: ['test/plain-exports.mjs'] },
-      },
+      { extends: true, test: { ...sharingModules, name: 'no-guests', include: withoutGuests } },
       // Each of these files gets its own process, because most of them mock `vscode` differently.
       {
         extends: true,
-        test: { name: 'editor', include: [...editor, finalizers, outOfMemory], setupFiles: ['test/guests.mjs'] },
+        test: { name: 'isolated', include: [...mocking, finalizers, outOfMemory], setupFiles: ['test/guests.mjs'] },
       },
     ],
   },

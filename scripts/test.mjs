@@ -46,7 +46,6 @@ async function countedBeside(args) {
   console.log(`\n== ${args.join(' ')}\n${ended.output}`);
   return asCounted(ended);
 }
-const build = async () => asTest(await node(['build.mjs', '--quiet']));
 
 /** An error outside any test depends on when a process ends, so its file gets a second try. A second error counts. */
 async function unit() {
@@ -129,10 +128,9 @@ const conformanceFiles = () => files('test/conformance', (file) => /^test\/confo
 const parts = {
   // Lint takes the processor time in which other parts wait.
   lint: { run: () => countedBeside(['scripts/test/lint.mjs', '--in-background']), beside: true, suite: 'quick' },
-  build: { run: build, suite: 'long' },
-  conformance: { run: conformance, needs: ['build'], suite: 'long' },
-  // Packaging replaces the development build, so the host tests of a whole run load the code that users get.
+  // The later parts load the code that users get.
   package: { run: async () => asTest(await node(['scripts/release/package.mjs'])) },
+  conformance: { run: conformance, needs: ['package'], suite: 'long' },
   // Installs the program as users do, from a package and from a git address.
   install: { run: install, beside: true, suite: 'long' },
   unit: { run: unit },
@@ -154,7 +152,7 @@ const parts = {
   host: {
     run: () => countedBeside(['test/runTest.mjs', ...filters]),
     suite: 'quick',
-    needs: ['build'],
+    needs: ['package'],
     machine: true,
     beside: true,
   },
@@ -220,7 +218,7 @@ for (const { name, failures = [] } of results.filter(({ failed }) => failed > 0)
 if (asked === 'quick') {
   const longFiles = unitFiles().filter((file) => suiteOfUnitFile(file) === 'long').length;
   const longWalks = walkFiles().filter((file) => suiteOfWalk(file) === 'long').length;
-  const longParts = Object.keys(parts).filter((name) => parts[name].suite === 'long' && name !== 'build');
+  const longParts = Object.keys(parts).filter((name) => parts[name].suite === 'long');
   console.log(
     `npm run test:long has ${longFiles} more test files, ${longWalks} more walks, and ${longParts.join(', ')}.`,
   );

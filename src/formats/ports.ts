@@ -1,4 +1,4 @@
-import { IPv4, IPv6 } from 'ipaddr.js';
+import ipaddr from 'ipaddr.js';
 import type { PortConfig } from '../api';
 import { attempt } from '../api/errors';
 import { csvFields } from './csv';
@@ -36,7 +36,7 @@ export function parsePorts(text: string): PortMapping[] {
   const hostPort = parts.at(-2) ?? '';
   const place = parts.slice(0, -2).join(':');
   const hostIP = place.replace(/^\[(.*)\]$/, '$1');
-  if (hostIP !== '' && !IPv4.isValidFourPartDecimal(hostIP) && !IPv6.isValid(hostIP)) {
+  if (hostIP !== '' && !ipaddr.IPv4.isValidFourPartDecimal(hostIP) && !ipaddr.IPv6.isValid(hostIP)) {
     throw new Error(`invalid IP address: ${hostIP}`);
   }
   if (inside === '') throw new Error(`no port specified: ${text}<empty>`);

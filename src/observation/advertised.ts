@@ -1,5 +1,5 @@
 // The addresses that nodes advertise, to which the other nodes send their gossip and their overlay packets.
-import { isValid, parse as parseAddress } from 'ipaddr.js';
+import ipaddr from 'ipaddr.js';
 import type { Node } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
@@ -28,7 +28,7 @@ export const findAdvertisedAddresses = memoizeByObject(
     return new Map(
       nodes.flatMap((node) => {
         const [address] = node === matched ? strays : addressesOf(node);
-        return address && isValid(address) ? [[node.ID, address] as const] : [];
+        return address && ipaddr.isValid(address) ? [[node.ID, address] as const] : [];
       }),
     );
   },
@@ -38,7 +38,7 @@ const defaultBridge = '172.17.';
 
 /** Returns where an address is valid, in words. Addresses with the same `scope` usually reach each other. */
 function locateAddress(address: string): { readonly scope: string; readonly words: Message } {
-  const parsed = parseAddress(address);
+  const parsed = ipaddr.parse(address);
   if (address.startsWith(defaultBridge))
     return { scope: 'docker0', words: say('{0}, which is in the range of docker0', address) };
 

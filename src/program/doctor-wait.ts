@@ -24,6 +24,8 @@ import { isPassedOn } from './passed-on';
 /** In milliseconds. */
 const listTimeout = 5_000;
 
+export const waitClock = { now: () => performance.now(), sleep: (milliseconds: number) => sleep(milliseconds) };
+
 interface WaitOptions extends Omit<WaitSettings, 'clock' | 'progress' | 'hint' | 'crash' | 'host' | 'siteWatch'> {
   /** With `brief`, a log gets only crashes, and a line now and then. */
   readonly progressDetail: 'all' | 'brief' | 'none';
@@ -41,7 +43,6 @@ export async function waitWithProgress(
   const seconds = () => `${Math.round((performance.now() - began) / 1_000)}s`;
   const logs = { all: changeLog(seconds), brief: briefLog(stack, began), none: () => {} };
   const showProgress = process.stderr.isTTY && progressDetail !== 'none' ? statusLine(seconds) : logs[progressDetail];
-  const clock = { now: () => performance.now(), sleep };
   const print = (line: string) =>
     process.stderr.write((process.stderr.isTTY ? '\r\x1b[K' : '') + escapeCiCommands(`${line}\n`));
 
@@ -73,7 +74,7 @@ export async function waitWithProgress(
   // A wait for some of the services needs only their tasks.
   const host = settings.only ? undefined : nodeTimers;
   const dialogs = { progress, crash, ...(progressDetail === 'all' && { hint }) };
-  const judged = await awaitStack(client, stack, { ...settings, ...dialogs, clock, host, siteWatch });
+  const judged = await awaitStack(client, stack, { ...settings, ...dialogs, clock: waitClock, host, siteWatch });
   return toShown(judged, isPassedOn(values));
 }
 

@@ -10,10 +10,12 @@ import { listenHttp } from '../../simulation/engine/listeners/http-listener';
 import { Random } from '../../simulation/runtime/random';
 import { deployStack, loadStack } from '../../stack';
 import { traefik } from '../../trials/connections/testing/stacks';
+import { waitClock } from '../doctor-wait';
 import { plan, planWithoutProject } from '../plan';
 import { folderWith, run } from '../testing/run';
 import { deploy } from './command';
 import { history } from './history';
+import { clock } from './run';
 
 /** Serves a swarm that advances its clock whenever a client lists the tasks, so that no wait takes real time. */
 async function openSwarm(files: Readonly<Record<string, string>> = {}) {
@@ -43,6 +45,7 @@ async function openSwarm(files: Readonly<Record<string, string>> = {}) {
     writes.length = 0;
     reads.length = 0;
     vi.spyOn(process, 'cwd').mockReturnValue(folder);
+    for (const one of [clock, waitClock]) vi.spyOn(one, 'sleep').mockResolvedValue(undefined);
     return run(deploy, '--host', `unix://${folder}/s`, ...args);
   };
   return {

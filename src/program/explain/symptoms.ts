@@ -1,4 +1,4 @@
-import { isValid, parse as parseAddress } from 'ipaddr.js';
+import ipaddr from 'ipaddr.js';
 import type { Cause } from '../../rules/cause';
 import { maxErrorLength, symptomOfError } from '../../rules/codes';
 import { outsideCauses } from '../../rules/symptoms';
@@ -13,7 +13,7 @@ const publicName =
 
 function isAboutOutside(error: string): boolean {
   const { host = '', address = '' } = readSymptom(error, (word) => publicName.test(word)) ?? {};
-  return isValid(address) ? parseAddress(address).range() === 'unicast' : publicName.test(host);
+  return ipaddr.isValid(address) ? ipaddr.parse(address).range() === 'unicast' : publicName.test(host);
 }
 
 /** Sorts a symptom's causes by what an error says. Its words count more than the host that it names. */

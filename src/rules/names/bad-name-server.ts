@@ -1,4 +1,4 @@
-import { isValid } from 'ipaddr.js';
+import ipaddr from 'ipaddr.js';
 import { say } from '../../stack/checks/file-problem';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import type { Cause } from '../cause';
@@ -22,7 +22,7 @@ export const badNameServer: Cause = {
 /** Reports `dns` entries that aren't IP addresses, since a name server's own name can't be resolved. */
 function checkNameServers({ view }: FileFacts, report: Report): void {
   for (const [name, { dns = [] }] of view.services) {
-    const wrong = dns.find((server) => !isValid(server) && !hasUnknownPart(server));
+    const wrong = dns.find((server) => !ipaddr.isValid(server) && !hasUnknownPart(server));
     if (wrong === undefined) continue;
     const message = say(
       'The DNS server "{0}" isn’t an IP address. Engine 28 starts no task with this entry, and newer versions of docker ignore the entry.',

@@ -1,4 +1,4 @@
-import { Terminal as Xterm } from '@xterm/headless';
+import headless from '@xterm/headless';
 import { describe, expect, it } from 'vitest';
 import type { Choices } from '../../simulation/unix/line-editor/choices';
 import { History } from '../../simulation/unix/line-editor/history';
@@ -33,7 +33,7 @@ function open(
   } = {},
 ) {
   const size = { columns: options.columns ?? 40, rows: 12 };
-  const xterm = new Xterm({ cols: size.columns, rows: size.rows, allowProposedApi: true });
+  const xterm = new headless.Terminal({ cols: size.columns, rows: size.rows, allowProposedApi: true });
   let saved: readonly string[] = options.history ?? [];
   let ended: number | undefined;
   const session = new Session(

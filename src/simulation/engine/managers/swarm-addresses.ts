@@ -1,5 +1,5 @@
 // Parses and validates the addresses of `swarm init` and `swarm join` (CTRL-41).
-import { IPv6 } from 'ipaddr.js';
+import ipaddr from 'ipaddr.js';
 import type { InitRequest, JoinRequest } from '../../../api';
 import { cardName } from '../../../api';
 import { splitHostPort } from '../../../formats/host-port';
@@ -15,7 +15,7 @@ export const isInterfaceName = (name: string): boolean => cardName.test(name) ||
  */
 export function parseHostPort(text: string): readonly [host: string, port?: string] {
   const [host, port] = splitHostPort(text);
-  const six = !host.includes('%') && IPv6.isValid(host) ? IPv6.parse(host) : undefined;
+  const six = !host.includes('%') && ipaddr.IPv6.isValid(host) ? ipaddr.IPv6.parse(host) : undefined;
   const short = six?.isIPv4MappedAddress() ? six.toIPv4Address().toString() : six?.toRFC5952String();
   return port === undefined ? [short ?? host] : [short ?? host, port];
 }
@@ -39,7 +39,7 @@ export function checkOwnAddress(request: InitRequest, { machine }: NodeEngine): 
 /** Returns true for an interface or an address other than 0.0.0.0 and ::, with an optional port. */
 export function isAdvertisable(text: string): boolean {
   const [host] = parseHostPort(text);
-  if (host.includes(':')) return host !== '::' && !host.includes('%') && IPv6.isValid(host);
+  if (host.includes(':')) return host !== '::' && !host.includes('%') && ipaddr.IPv6.isValid(host);
   const isAddress = /^\d{1,3}(\.\d{1,3}){3}$/.test(host) && host.split('.').every((part) => Number(part) <= 255);
   return isAddress ? host !== '0.0.0.0' : isInterfaceName(host);
 }

@@ -1,7 +1,7 @@
 // The forms of a swarm's description: sections written by hand, what `docker inspect` prints, and a snapshot.
 // Functions make the schemas, because making them all would slow the start of each command by a twentieth.
 import { mapValues } from 'es-toolkit/object';
-import { isValidCIDR } from 'ipaddr.js';
+import ipaddr from 'ipaddr.js';
 import * as z from 'zod/mini';
 import type { Config, NetworkResource, Node, PortConfig, Secret, Service, Task } from '../../../api';
 import { allArchitectures, architectureOf, kernelName } from '../../../api';
@@ -212,7 +212,7 @@ const serviceByHand = () =>
   });
 
 const addressRange = (message: string) =>
-  converted(text, (written, refuse) => (isValidCIDR(written) ? written : refuse(message)));
+  converted(text, (written, refuse) => (ipaddr.isValidCIDR(written) ? written : refuse(message)));
 
 const networkByHand = () =>
   converted(

@@ -1,4 +1,4 @@
-import { Terminal as Xterm } from '@xterm/headless';
+import headless from '@xterm/headless';
 import { describe, expect, it } from 'vitest';
 import { second } from '../../../runtime';
 import { TypedInput } from '../../containers/processes/stdin';
@@ -66,7 +66,7 @@ describe("an interactive shell behaves like BusyBox's", () => {
     exec.terminal?.resize(10, 10);
     const echo = type('echo 12345678901');
     expect(echo).toBe('echo 12345678901');
-    const xterm = new Xterm({ cols: 10, rows: 10, allowProposedApi: true });
+    const xterm = new headless.Terminal({ cols: 10, rows: 10, allowProposedApi: true });
     const shown = `above\r\n/ # ${echo}${type('\x7f\x7f\x1b[1;5Dx\x05y\r')}`;
     await new Promise<void>((resolve) => xterm.write(shown, resolve));
     const rows = [0, 1, 2, 3, 4].map((row) => xterm.buffer.active.getLine(row)?.translateToString(true));

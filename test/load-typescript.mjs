@@ -1,0 +1,49 @@
+// Lets Node import our TypeScript as the bundler does. Tests then take a quarter less time than in Vitest's own module
+// runner, which reads each import through an object. Node alone refuses imports without an extension, and parameter
+// properties.
+import fs from 'node:fs';
+import { registerHooks } from 'node:module';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { transformSync } from 'esbuild';
+import { transform } from 'sucrase';
+
+/** The source files that this process has loaded. */
+export const loadedFiles = new Set();
+
+const isOurs = (url) => url?.startsWith('file:') && !url.includes('/node_modules/');
+const isFile = (url) => fs.statSync(new URL(url), { throwIfNoEntry: false })?.isFile();
+
+/** The file that each import means. */
+const meant = new Map();
+
+function resolve(specifier, context, next) {
+  if (!specifier.startsWith('.') || !isOurs(context.parentURL)) return next(specifier, context);
+
+  const named = new URL(specifier, context.parentURL).href.replace(/\/$/, '');
+  const url = meant.getOrInsertComputed(named, () => [`${named}.ts`, `${named}/index.ts`, named].find(isFile));
+  return url ? { url, shortCircuit: true } : next(specifier, context);
+}
+
+/** Our bundles are CommonJS, so the source may use its names. They share the first line, to keep the lines' numbers. */
+const commonJsNames =
+  'const { dirname: __dirname, filename: __filename } = import.meta;' +
+  "const require = (name) => process.getBuiltinModule('module').createRequire(__filename)(name);";
+
+const typeScript = { transforms: ['typescript'], disableESTransforms: true, keepUnusedImports: true };
+
+const compilers = {
+  '.ts': (text, filePath) => commonJsNames + transform(text, { ...typeScript, filePath }).code,
+  '.json': (text) => transformSync(text, { loader: 'json', format: 'esm' }).code,
+};
+
+function load(url, context, next) {
+  const file = isOurs(url) ? fileURLToPath(url) : '';
+  const compile = compilers[path.extname(file)];
+  if (!compile) return next(url, context);
+
+  loadedFiles.add(file);
+  return { format: 'module', source: compile(fs.readFileSync(file, 'utf8'), file), shortCircuit: true };
+}
+
+registerHooks({ resolve, load });
