@@ -4,10 +4,14 @@ import { root } from './scripts/lib.mjs';
 import { runsInSuite, suiteOfUnitFile, unitFiles } from './scripts/test/suites.mjs';
 import './test/own-environment.mjs';
 
-/** The tests that replace a module. Only Vitest's own module runner can do that. */
-const mocking = unitFiles().filter((file) =>
-  /\bvi\.(?:doMock|mock|resetModules)\b/.test(fs.readFileSync(`${root}/${file}`, 'utf8')),
-);
+/** True if a test replaces a module, which only Vitest's own module runner can do, or the editor's timers. */
+function isMocking(file) {
+  const text = fs.readFileSync(`${root}/${file}`, 'utf8');
+  const isOfEditor = /^src\/(?:extension|client)\//.test(file);
+  return /\bvi\.(?:doMock|mock|resetModules)\b/.test(text) || (isOfEditor && text.includes('vi.useFakeTimers'));
+}
+
+const mocking = unitFiles().filter(isMocking);
 
 /** This test waits for finalizers, which may stop coming in a process that has run many other files. */
 const finalizers = 'src/client/background/list-sender.test.ts';

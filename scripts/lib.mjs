@@ -1,6 +1,7 @@
 // Helpers that several scripts share.
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
 
 export const root = path.resolve(import.meta.dirname, '..');
@@ -34,9 +35,10 @@ export function files(folder, accept = () => true) {
 
 /**
  * Runs a program, by default in the project's folder, and shows its output live. Resolves to the exit code (129 after a
- * signal) and, with `capture`, the program's stdout.
+ * signal) and, with `capture`, the program's stdout. With `isPatient`, other programs get the processor first.
  */
-export function run(command, args = [], { cwd = root, env = {}, capture = false, quiet = false, signal } = {}) {
+export function run(command, args = [], options = {}) {
+  const { cwd = root, env = {}, capture = false, quiet = false, isPatient = false, signal } = options;
   return new Promise((resolve, reject) => {
     const child = spawn(command, args, {
       cwd,
@@ -44,6 +46,8 @@ export function run(command, args = [], { cwd = root, env = {}, capture = false,
       stdio: ['ignore', capture || quiet ? 'pipe' : 'inherit', quiet ? 'pipe' : 'inherit'],
       signal,
     });
+    if (isPatient && child.pid) os.setPriority(child.pid, Math.max(os.getPriority(), 5));
+
     let output = '';
     child.stdout?.on('data', (chunk) => {
       output += chunk;

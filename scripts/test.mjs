@@ -1,4 +1,4 @@
-// Runs the tests, part after part, and ends in one line `N passed, N failed, N skipped`.
+// Runs the parts of the tests, and ends in one line `N passed, N failed, N skipped`.
 //   node scripts/test.mjs                      the quick suite, for each commit; a file's path says its suite
 //   node scripts/test.mjs long                 the long suite
 //   node scripts/test.mjs all                  both, and the walks that only a release needs
@@ -46,6 +46,7 @@ async function countedBeside(args) {
   console.log(`\n== ${args.join(' ')}\n${ended.output}`);
   return asCounted(ended);
 }
+const build = async () => asTest(await node(['build.mjs', '--quiet']));
 
 /** An error outside any test depends on when a process ends, so its file gets a second try. A second error counts. */
 async function unit() {
@@ -68,7 +69,7 @@ async function runVitest(chosen) {
   fs.rmSync(report, { force: true });
   const reporters = ['minimal', 'json', './scripts/test/stray-errors.mjs'].map((name) => `--reporter=${name}`);
   const options = [...reporters, `--outputFile.json=${report}`];
-  const { code } = await node(['node_modules/vitest/vitest.mjs', 'run', ...options, ...chosen]);
+  const { code } = await node(['node_modules/vitest/vitest.mjs', 'run', ...options, ...chosen], { isPatient: true });
   if (!fs.existsSync(report)) return { passed: 0, failed: 1 };
   const { numPassedTests, numFailedTests, testResults } = JSON.parse(fs.readFileSync(report, 'utf8'));
   // A file that fails to load has no failed test, so it counts as one failure.
@@ -128,12 +129,15 @@ const conformanceFiles = () => files('test/conformance', (file) => /^test\/confo
 const parts = {
   // Lint takes the processor time in which other parts wait.
   lint: { run: () => countedBeside(['scripts/test/lint.mjs', '--in-background']), beside: true, suite: 'quick' },
-  // The later parts load the code that users get.
+  build: { run: build, suite: 'long' },
+  licences: { run: () => counted(['test/licences.mjs']), needs: ['build'], suite: 'long' },
+  // Packaging replaces the development build, so the later parts of a whole run load the code that users get.
   package: { run: async () => asTest(await node(['scripts/release/package.mjs'])) },
-  conformance: { run: conformance, needs: ['package'], suite: 'long' },
+  conformance: { run: conformance, needs: ['build'], beside: true, suite: 'long' },
   // Installs the program as users do, from a package and from a git address.
   install: { run: install, beside: true, suite: 'long' },
-  unit: { run: unit },
+  // The long suite's walks would leave these tests too little processor time.
+  unit: { run: unit, beside: asked === 'quick' },
   // Replays recordings of real engines, if SWARMSCOPE_ORACLE names their folder. The default ones depend least on the
   // machine's speed.
   replay: {
@@ -152,7 +156,7 @@ const parts = {
   host: {
     run: () => countedBeside(['test/runTest.mjs', ...filters]),
     suite: 'quick',
-    needs: ['package'],
+    needs: ['build'],
     machine: true,
     beside: true,
   },
@@ -218,7 +222,7 @@ for (const { name, failures = [] } of results.filter(({ failed }) => failed > 0)
 if (asked === 'quick') {
   const longFiles = unitFiles().filter((file) => suiteOfUnitFile(file) === 'long').length;
   const longWalks = walkFiles().filter((file) => suiteOfWalk(file) === 'long').length;
-  const longParts = Object.keys(parts).filter((name) => parts[name].suite === 'long');
+  const longParts = Object.keys(parts).filter((name) => parts[name].suite === 'long' && name !== 'build');
   console.log(
     `npm run test:long has ${longFiles} more test files, ${longWalks} more walks, and ${longParts.join(', ')}.`,
   );

@@ -1,6 +1,5 @@
-// Lets Node import our TypeScript as the bundler does. Tests then take a quarter less time than in Vitest's own module
-// runner, which reads each import through an object. Node alone refuses imports without an extension, and parameter
-// properties.
+// Lets Node import our TypeScript as the bundler does. Tests then run faster than in Vitest's own module runner, which
+// reads each import through an object. Node alone refuses imports without an extension, and parameter properties.
 import fs from 'node:fs';
 import { registerHooks } from 'node:module';
 import path from 'node:path';

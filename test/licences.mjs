@@ -3,7 +3,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { files, root } from '../../scripts/lib.mjs';
+import { files, root } from '../scripts/lib.mjs';
 
 const read = (file) => fs.readFileSync(path.join(root, file));
 const built = files('dist', (file) => !file.startsWith('dist/site/'));
