@@ -40,6 +40,13 @@ const lessCollecting = [
   '--single-threaded-gc',
 ];
 
+const source = RegExp.escape(`${root.replaceAll('\\', '/')}/src/`);
+
+/** Vitest loads only the tests, the extension and the program's entry. So a mock applies only to their imports. */
+const loadedByNode = new RegExp(`${source}(?!extension/|program/main\\.ts$|.*\\.test\\.ts$)`);
+
+const loader = ['--import', new URL('test/load-typescript.mjs', import.meta.url).href];
+
 /**
  * Node itself loads the modules, and the files of a worker share them, because reloading them takes as long as the
  * tests. So a test helper exports its hooks as functions: a hook that it registered while loading would apply to one
@@ -48,7 +55,7 @@ const lessCollecting = [
 const sharingModules = {
   isolate: false,
   experimental: { viteModuleRunner: false, nodeLoader: false },
-  execArgv: [...lessCollecting, '--import', new URL('test/load-typescript.mjs', import.meta.url).href],
+  execArgv: [...lessCollecting, ...loader],
 };
 
 export default defineConfig({
@@ -64,8 +71,6 @@ export default defineConfig({
     expect: { requireAssertions: true, poll: { timeout: 90_000 } },
     // Two workers: the project is developed on small machines, and a property test is CPU-bound.
     maxWorkers: 2,
-    // A second run takes half the time, since it finds the modules as they were compiled for the first.
-    fsModuleCache: true,
     projects: [
       {
         extends: true,
@@ -81,7 +86,13 @@ export default defineConfig({
       // Each of these files gets its own process, because most of them mock `vscode` differently.
       {
         extends: true,
-        test: { name: 'isolated', include: [...mocking, finalizers, outOfMemory], setupFiles: ['test/guests.mjs'] },
+        test: {
+          name: 'isolated',
+          include: [...mocking, finalizers, outOfMemory],
+          setupFiles: ['test/guests.mjs'],
+          execArgv: loader,
+          server: { deps: { external: [loadedByNode, /load-typescript/] } },
+        },
       },
     ],
   },

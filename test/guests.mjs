@@ -7,6 +7,5 @@ import { loadedFiles } from './load-typescript.mjs';
 const unix = path.join(import.meta.dirname, '../src/simulation/unix/index.ts');
 
 beforeAll(async () => {
-  const loaded = [...loadedFiles, ...globalThis.__vitest_worker__.evaluatedModules.idToModuleMap.keys()];
-  if (loaded.some((file) => path.normalize(file) === unix)) await import('../src/imitations/guests/install');
+  if (loadedFiles.has(unix)) await import('../src/imitations/guests/install');
 });

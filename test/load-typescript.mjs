@@ -1,11 +1,13 @@
 // Lets Node import our TypeScript as the bundler does. Tests then run faster than in Vitest's own module runner, which
 // reads each import through an object. Node alone refuses imports without an extension, and parameter properties.
+import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import { registerHooks } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { transformSync } from 'esbuild';
 import { transform } from 'sucrase';
+import writeFileAtomic from 'write-file-atomic';
 
 /** The source files that this process has loaded. */
 export const loadedFiles = new Set();
@@ -36,13 +38,28 @@ const compilers = {
   '.json': (text) => transformSync(text, { loader: 'json', format: 'esm' }).code,
 };
 
+/** Each test process loads thousands of files, so the first one stores what it has compiled. `npm ci` deletes that. */
+const cache = path.join(import.meta.dirname, '../node_modules/.cache/swarmscope/tests');
+const ownHash = hash('sha1', fs.readFileSync(import.meta.filename));
+
+function compileOnce(file, compile) {
+  const text = fs.readFileSync(file, 'utf8');
+  const stored = path.join(cache, hash('sha1', ownHash + text));
+  if (fs.existsSync(stored)) return fs.readFileSync(stored, 'utf8');
+
+  const code = compile(text, file);
+  writeFileAtomic.sync(stored, code, { fsync: false });
+  return code;
+}
+
 function load(url, context, next) {
   const file = isOurs(url) ? fileURLToPath(url) : '';
   const compile = compilers[path.extname(file)];
   if (!compile) return next(url, context);
 
   loadedFiles.add(file);
-  return { format: 'module', source: compile(fs.readFileSync(file, 'utf8'), file), shortCircuit: true };
+  return { format: 'module', source: compileOnce(file, compile), shortCircuit: true };
 }
 
+fs.mkdirSync(cache, { recursive: true });
 registerHooks({ resolve, load });
