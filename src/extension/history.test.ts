@@ -1,4 +1,4 @@
-// The cases of Undo, Redo and lessons that the random steps of `laws.test.ts` don't reach, or can't judge.
+// The cases of Undo, Redo and lessons that the random steps of `laws.long.test.ts` don't reach, or can't judge.
 import { expect, it, vi } from 'vitest';
 import { historyText } from '../views/timeline/model/texts';
 import type { EditorWindow } from './testing/editor-window';

@@ -4,8 +4,8 @@ import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { repo } from '../../host/host.mjs';
-import { connect, serve } from '../real-engine.mjs';
+import { repo } from '../host/host.mjs';
+import { connect, serve } from './real-engine.mjs';
 
 export const follows = 'terminal';
 
