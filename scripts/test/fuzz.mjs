@@ -6,5 +6,7 @@ if (!(minutes > 0)) {
   console.error('Give the minutes as a number: npm run fuzz -- 10');
   process.exit(1);
 }
-const { code } = await node([bin('vitest'), 'run', 'test/parsers.long.test.ts'], { env: { FUZZ_MINUTES: String(minutes) } });
+const { code } = await node([bin('vitest'), 'run', 'test/parsers.long.test.ts'], {
+  env: { FUZZ_MINUTES: String(minutes) },
+});
 process.exitCode = code;
