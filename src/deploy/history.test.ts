@@ -24,6 +24,8 @@ it.each([
   ['a succeeded 1, b succeeded, a failed 1', 5, 5],
   ['a failed', 1, 0],
   ['a failed', 2, undefined],
+  ['a sent, a failed', 1, undefined],
+  ['a failed, b failed', 1, undefined],
 ])('the way back from "%s", whose first number is %i, leads to %s', (text, first, number) => {
   expect(findWayBack(recordsOf(text, first))?.number).toBe(number);
 });

@@ -123,7 +123,7 @@ export function findWayBack(records: readonly ReleaseRecord[]): ReleaseRecord | 
   const earlier = records.findLast(
     (record) => isSound(record) && (isProven(record) || !isSameState(record.services, newest.services)),
   );
-  const isNewStack = !earlier && records[0]?.number === 1;
+  const isNewStack = !earlier && newest.number === 1;
   return isNewStack ? { ...newest, number: 0, services: [], result: 'found', commit: undefined } : earlier;
 }
 
