@@ -142,7 +142,7 @@ export class EngineClient {
       id: string,
       version: number,
       spec: ServiceSpec,
-      options: { rollback?: 'previous' } = {},
+      options: { rollback?: 'previous'; registryAuthFrom?: 'previous-spec' } = {},
       registryAuth?: string,
     ) =>
       this.#post<{ Warnings: string[] | null }>(

@@ -11,9 +11,9 @@ import {
 } from '../rules/images/old-build';
 import { imageOf, queriesRegistry, withoutDigest } from '../stack/change/specs';
 import { imageLabel } from '../stack/convert/namespace';
-import { runsOnce } from '../stack/releases/order';
+import { runsOnce, toObservation } from '../stack/releases/lifetime';
 import type { StackState } from '../stack/releases/state';
-import { listDifferences, specsByName } from '../stack/releases/state';
+import { replacesTasks, specsByName } from '../stack/releases/state';
 import type { FileRelease, ReleaseSettings } from './release';
 import type { Rollback } from './rollback';
 
@@ -39,9 +39,6 @@ const readImageID = (client: EngineClient, image: string): Promise<string | unde
     () => undefined,
   );
 
-const replacesTasks = (running: ServiceSpec | undefined, wanted: ServiceSpec): boolean =>
-  !running || listDifferences(running, wanted).some((member) => member.startsWith('TaskTemplate'));
-
 /** Returns the reasons why a deployment may leave an older build of a tag running. */
 export async function findOldBuilds(
   client: EngineClient,
@@ -64,7 +61,7 @@ export async function findOldBuilds(
   const problems = unanswered.length > 0 ? [describeUnansweredTags(unanswered)] : [];
 
   const open: string[] = [];
-  for (const spec of asked.filter((one) => isUnpinned(one) && !runsOnce(one))) {
+  for (const spec of asked.filter((one) => isUnpinned(one) && !runsOnce(one, toObservation(history.cluster)))) {
     if (replacesTasks(running.get(spec.Name), spec)) continue;
 
     const build = builds.get(spec.Name);

@@ -2,11 +2,11 @@
 import type { EngineClient } from '../client/engine-client';
 import { isRefusal } from '../client/transport';
 import { stackLabel } from '../stack/convert/namespace';
+import { hasFailed, isGood } from '../stack/releases/facts';
 import type { CreatedObject, ReleaseRecord } from '../stack/releases/record';
-import { isSound } from '../stack/releases/state';
 import { listMounted } from '../stack/releases/versions';
-import { tasksStillAttached } from '../trials/run/prepared/apply';
 import type { Release } from './release';
+import { tasksStillAttached } from './writes/apply';
 
 function needs({ services }: ReleaseRecord, { kind, name }: CreatedObject): boolean {
   return services.some((spec) =>
@@ -27,11 +27,11 @@ export function listUnneeded(
 ): CreatedObject[] {
   const isOutdated = ({ kind, name, versionOf = name }: CreatedObject) =>
     versions.some((version) => version.kind === kind && version.declared === versionOf && version.name !== name);
-  const lastSound = kept.findLast((record) => record !== own && isSound(record))?.number ?? 0;
-  const isOfFailure = ({ release }: CreatedObject) => own.restores !== undefined && release > lastSound;
+  const isOfFailure = ({ release }: CreatedObject) =>
+    own.restores !== undefined && kept.some((record) => record.number === release && hasFailed(record));
 
   return own.created.filter((object) => {
-    const users = isOfFailure(object) ? [own] : kept;
+    const users = isOfFailure(object) ? [own, ...kept.filter(isGood)] : kept;
     return (isOfFailure(object) || isOutdated(object)) && !users.some((record) => needs(record, object));
   });
 }
@@ -45,23 +45,34 @@ export async function removeObjects(
   stack: string,
   objects: readonly CreatedObject[],
   pause: () => Promise<unknown>,
+  isOwner: () => Promise<boolean>,
 ): Promise<CreatedObject[]> {
   const filters = { label: [`${stackLabel}=${stack}`] };
   let attempts = 0;
 
-  async function remove({ kind, name }: CreatedObject): Promise<boolean> {
-    const id =
-      kind === 'networks'
-        ? (await client.networks.list(filters)).find(({ Name }) => Name === name)?.Id
-        : (await client[kind].list(filters)).find(({ Spec }) => Spec.Name === name)?.ID;
+  const findID = async ({ kind, name }: CreatedObject) =>
+    kind === 'networks'
+      ? (await client.networks.list(filters)).find(({ Name }) => Name === name)?.Id
+      : (await client[kind].list(filters)).find(({ Spec }) => Spec.Name === name)?.ID;
+
+  async function remove(object: CreatedObject): Promise<boolean> {
+    const id = await findID(object);
     if (id === undefined) return true;
 
-    for (;;) {
-      const error = await client[kind].remove(id).catch((thrown: Error) => thrown);
-      if (!(error instanceof Error)) return true;
+    while (await isOwner()) {
+      const error = await client[object.kind].remove(id).catch((thrown: Error) => thrown);
+      if (!(error instanceof Error)) return awaitAbsence(object);
       if (!isRefusal(error) || !tasksStillAttached.test(error.message) || ++attempts >= maxAttempts) return false;
       await pause();
     }
+    return false;
+  }
+
+  /** A manager lists its own copy of a network until its last task there has stopped. The next deployment would trust that copy. */
+  async function awaitAbsence(object: CreatedObject): Promise<true> {
+    while (object.kind === 'networks' && (await findID(object)) !== undefined && ++attempts < maxAttempts)
+      await pause();
+    return true;
   }
 
   const staying: CreatedObject[] = [];

@@ -1,12 +1,13 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: stack files have variables of their own
 import { describe, expect, it, vi } from 'vitest';
 import type { TransportRequest } from '../client/transport';
+import { summarizeFacts } from '../stack/releases/facts';
 import { readRecords } from '../stack/releases/record';
 import { listUnneeded } from './clean-up';
-import type { WaitRequest } from './deploy';
+import type { WaitRequest } from './run';
 import { openSwarm, tagged } from './testing/machine';
 
-const { newStack, client, trial, carryOut, intercept, dropAt } = await openSwarm();
+const { newStack, client, trial, intercept, dropAt } = await openSwarm();
 
 const pair = (tag: number) => tagged({ a: tag, b: tag });
 const isUpdateOfService = ({ method, path }: TransportRequest) => method === 'POST' && path.startsWith('/services/');
@@ -20,21 +21,28 @@ const namesOf = async (kind: 'secrets' | 'configs', stack: string) =>
 describe('the record', () => {
   it('has only a result that was seen', async () => {
     const stack = newStack();
-    for (const [tag, outcome] of (['well', 'failed', 'unchecked', 'abandoned'] as const).entries())
+    const results = { well: 'succeeded', failed: 'failed', unchecked: 'sent', abandoned: 'sent' } as const;
+    for (const [tag, outcome] of (['well', 'failed', 'unchecked', 'abandoned'] as const).entries()) {
       expect((await stack.deploy(pair(tag), { outcome })).outcome).toBe(outcome);
-    const broken = await stack.deploy(pair(9), { dialogs: { wait: () => Promise.reject(new Error('gone')) } });
+      expect((await stack.results()).at(-1)).toBe(`${tag + 1} ${results[outcome]}`);
+    }
+    const broken = await stack.deploy(pair(9), { wait: () => Promise.reject(new Error('gone')) });
 
     expect(broken.outcome).toBe('unchecked');
-    expect(await stack.results()).toEqual(['1 succeeded', '2 failed', '3 sent', '4 sent', '5 sent']);
+    // Each next run has found the tasks well, which doesn't disprove the failure of release 2.
+    expect(await stack.results()).toEqual(['1 succeeded', '2 failed', '3 succeeded', '4 succeeded', '5 sent']);
   });
 
   it('says that the release is being sent until its last write, and no longer', async () => {
     const stack = newStack();
     const seen: unknown[] = [];
-    const look = async () => void seen.push(readRecords(await client.configs.list(), stack.name)[0]?.result);
+    const look = async () =>
+      void seen.push(
+        (await client.configs.inspect(`${stack.name}.release.1`)).Spec.Labels?.['swarmscope.release.result'],
+      );
     const through = intercept((request) => (isUpdateOfService(request) ? look() : undefined));
 
-    await stack.deploy(pair(1), { client: through, dialogs: { wait: () => look().then(() => 'well') } });
+    await stack.deploy(pair(1), { client: through, wait: () => look().then(() => 'well') });
     expect(seen).toEqual(['sending', 'sending', 'sent']);
   });
 
@@ -47,7 +55,7 @@ describe('the record', () => {
     await stack.deploy(pair(4));
 
     const records = readRecords(await client.configs.list(), stack.name);
-    expect(records.map(({ result, sender }) => `${result} ${sender}`)).toEqual([
+    expect(records.map((record) => `${summarizeFacts(record)} ${record.sender}`)).toEqual([
       'found undefined',
       'succeeded ann@laptop',
       'succeeded ann@laptop',
@@ -63,7 +71,7 @@ describe('the record', () => {
     for (let tag = 1; tag <= 13; tag++) await stack.deploy(pair(tag), { outcome: tag <= 2 ? 'well' : 'failed' });
     expect((await stack.history()).records.map(({ number }) => number)).toEqual([2, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13]);
 
-    await stack.rollBack('before-failure');
+    await stack.rollBack('automatic');
     expect(await stack.describe()).toBe('a:2, b:2');
     expect((await stack.history()).records).toHaveLength(10);
   });
@@ -85,10 +93,10 @@ describe('the record', () => {
     await stack.deploy(pair(1));
     await stack.deploy(pair(2), { client: dropAt(3, false) });
     expect(await stack.results()).toEqual(['1 succeeded', '2 sent']);
-    await expect(stack.rollBack('before-failure')).rejects.toThrow("hasn't failed");
+    await expect(stack.rollBack('automatic')).rejects.toThrow('was seen working');
 
     await stack.deploy(pair(3));
-    expect(await stack.results()).toEqual(['1 succeeded', '2 sent', '3 succeeded']);
+    expect(await stack.results()).toEqual(['1 succeeded', '2 succeeded', '3 succeeded']);
   });
 
   it('comes first, so nothing is sent if the engine refuses it', async () => {
@@ -104,7 +112,7 @@ describe('an unchanged stack', () => {
     const stack = newStack();
     await stack.deploy(file, { files: way.files, ...first });
     const wait = vi.fn(async () => 'well' as const);
-    const { outcome, applied, record } = await stack.deploy(file, { ...way, dialogs: { wait } });
+    const { outcome, applied, record } = await stack.deploy(file, { ...way, wait });
     return {
       outcome,
       writes: Boolean(applied?.sent.length),
@@ -123,7 +131,10 @@ describe('an unchanged stack', () => {
 
   it('gets the new login, and a wait for a site', async () => {
     expect(await deployAgain(pair(1), { loginOf: () => 'e30=' })).toEqual({ ...idle, writes: true });
-    expect(await deployAgain(pair(1), { session: { alwaysWaits: true } })).toEqual({ ...awaited, writes: false });
+    expect(await deployAgain(pair(1), { request: { urls: [new URL('http://shop.test')] } })).toEqual({
+      ...awaited,
+      writes: false,
+    });
   });
 
   it('is sent and awaited if it has a job, is sick, or has failed', async () => {
@@ -145,7 +156,7 @@ describe('an unchanged stack', () => {
       const { ID, Version, Spec } = await client.services.inspect(`${stack.name}_a`);
       await client.services.update(ID, Version.Index, Spec, { rollback: 'previous' });
     }
-    expect((await stack.deploy(pair(1), { loginOf: () => 'e30=', dialogs: { onSent } })).outcome).toBe('replaced');
+    expect((await stack.deploy(pair(1), { loginOf: () => 'e30=', on: { sent: onSent } })).outcome).toBe('replaced');
   });
 
   it('is no longer unchanged with another label of a config', async () => {
@@ -160,13 +171,13 @@ describe('two runs', () => {
   it('never share a number: the later one has to plan again, and sends nothing', async () => {
     const stack = newStack();
     await stack.deploy(pair(1));
-    const late = await stack.release(pair(2));
-    await stack.deploy(pair(3));
-    await expect(carryOut(late, {})).rejects.toThrow('another run has begun');
+    await expect(stack.deploy(pair(2), { on: { planned: () => stack.deploy(pair(3)) } })).rejects.toThrow(
+      'Another run has begun',
+    );
 
     let other: Promise<unknown> | undefined;
     const through = intercept(async ({ path }) => {
-      if (path === '/configs/create') other ??= stack.deploy(pair(4));
+      if (path.startsWith('/configs/') && path.includes('/update')) other ??= stack.deploy(pair(4));
       await other;
     });
     await expect(stack.deploy(pair(5), { client: through })).rejects.toMatchObject({ name: 'OutdatedPlan' });
@@ -177,14 +188,15 @@ describe('two runs', () => {
     'one that is replaced says by whom, even if it was %s',
     async (outcome) => {
       const stack = newStack();
-      const other = () => stack.deploy(tagged({ a: 1, b: 2 }), { session: { sender: 'ci@runner' } });
-      const ended = await stack.deploy(pair(1), { dialogs: { wait: () => other().then(() => outcome) } });
+      const other = () => stack.deploy(tagged({ a: 1, b: 2 }), { surface: { sender: 'ci@runner' } });
+      const ended = await stack.deploy(pair(1), { wait: () => other().then(() => outcome) });
 
       expect(ended).toMatchObject({
         outcome: 'replaced',
         replaced: { services: [`${stack.name}_b`], by: { sender: 'ci@runner' } },
       });
-      expect(await stack.results()).toEqual(['1 replaced', '2 succeeded']);
+      // The second run has seen the first release well, unless that one has seen more.
+      expect(await stack.results()).toEqual([outcome === 'failed' ? '1 failed' : '1 succeeded', '2 succeeded']);
     },
   );
 
@@ -192,7 +204,7 @@ describe('two runs', () => {
     for (const tags of [{ a: 1 }, { a: 1, b: 1, c: 1 }] as const) {
       const stack = newStack();
       const wait = () => stack.deployWithDocker(tagged(tags)).then(() => 'well' as const);
-      expect(await stack.deploy(pair(1), { dialogs: { wait } })).toMatchObject({
+      expect(await stack.deploy(pair(1), { wait })).toMatchObject({
         outcome: 'replaced',
         replaced: { by: undefined },
       });
@@ -222,7 +234,7 @@ describe('two runs', () => {
       await client.services.update(ID, Version.Index, Spec, { rollback: 'previous' });
       return waited;
     };
-    expect((await stack.deploy(pair(2), { dialogs: { wait } })).outcome).toBe(outcome);
+    expect((await stack.deploy(pair(2), { wait })).outcome).toBe(outcome);
     expect((await stack.history()).unwritten).toEqual([]);
   });
 });
@@ -255,7 +267,7 @@ it.each([
     left = times;
     return 'well' as const;
   }
-  expect((await stack.deploy(pair(1), { client: through, dialogs: { wait } })).outcome).toBe(outcome);
+  expect((await stack.deploy(pair(1), { client: through, wait })).outcome).toBe(outcome);
 });
 
 it('a failure stays one if the last look fails too', async () => {
@@ -266,7 +278,7 @@ it('a failure stays one if the last look fails too', async () => {
     isCut = true;
     return 'failed' as const;
   }
-  expect((await stack.deploy(pair(1), { client: through, dialogs: { wait } })).outcome).toBe('failed');
+  expect((await stack.deploy(pair(1), { client: through, wait })).outcome).toBe('failed');
 });
 
 it('Cancel stops the writes that are still to come', async () => {
@@ -275,7 +287,7 @@ it('Cancel stops the writes that are still to come', async () => {
   const cancel = new AbortController();
   const through = intercept((request) => void (isUpdateOfService(request) && cancel.abort()));
 
-  const { outcome } = await stack.deploy(pair(2), { client: through, dialogs: { signal: cancel.signal } });
+  const { outcome } = await stack.deploy(pair(2), { client: through, signal: cancel.signal });
   expect([outcome, await stack.describe()]).toEqual(['stopped', 'a:2, b:1']);
 });
 
@@ -290,7 +302,10 @@ it('a state that another tool has made has the time of its last write, or the pr
   const stack = newStack();
   const ageOfNewest = async () => {
     const { records, cluster } = await stack.history();
-    return [records.at(-1)?.result, Date.parse(cluster.time ?? '') - Date.parse(records.at(-1)?.time ?? '') > 30_000];
+    return [
+      records.at(-1)?.isFound && 'found',
+      Date.parse(cluster.time ?? '') - Date.parse(records.at(-1)?.time ?? '') > 30_000,
+    ];
   };
   await stack.deployWithDocker(tagged({ a: 1 }));
   await trial.pass(60_000);
@@ -368,12 +383,10 @@ describe('a migration', () => {
     const short = (name: string) => name.replace(`${stack.name}_`, '');
 
     const ended = await stack.deploy(file(2), {
-      dialogs: {
-        onStep: ({ name }) => events.push(short(name)),
-        async wait({ only }) {
-          events.push(`wait ${only?.map(short) ?? 'all'}`);
-          return events.at(-1) === 'wait migrate' ? result : 'well';
-        },
+      on: { step: ({ step }) => events.push(short(step.name)) },
+      async wait({ only }) {
+        events.push(`wait ${only?.map(short) ?? 'all'}`);
+        return events.at(-1) === 'wait migrate' ? result : 'well';
       },
     });
     expect([ended.outcome, events, (await stack.results()).at(-1)]).toEqual([result, order, recorded]);
@@ -383,17 +396,17 @@ describe('a migration', () => {
     const stack = newStack();
     await stack.deploy(file(1));
     const wait = () => stack.hotfix('db', 'FIX=1').then(() => 'failed' as const);
-    expect((await stack.deploy(file(2), { dialogs: { wait } })).outcome).toBe('replaced');
+    expect((await stack.deploy(file(2), { wait })).outcome).toBe('replaced');
   });
 
   it('counts in the wait of a deployment, and not in that of a rollback', async () => {
     const stack = newStack();
     const lastWait = vi.fn(async (_: WaitRequest) => 'well' as const);
     await stack.deploy(file(1));
-    await stack.deploy(file(2), { dialogs: { wait: lastWait } });
+    await stack.deploy(file(2), { wait: lastWait });
     expect(lastWait.mock.lastCall?.[0].earlierJobs).toEqual([]);
 
-    await stack.rollBack('previous', { dialogs: { wait: lastWait } });
+    await stack.rollBack('previous', { wait: lastWait });
     expect(lastWait.mock.lastCall?.[0].earlierJobs).toEqual([`${stack.name}_migrate`]);
   });
 
@@ -454,10 +467,12 @@ describe('edited contents', () => {
     const stack = newStack();
     await stack.deployWithDocker(file(), { files: { key: 'one', page: 'red' } });
     const files = { key: 'two', page: 'red' };
-    await expect(stack.deploy(file(2), { files })).rejects.toMatchObject({ changedSecret: `${stack.name}_key` });
+    await expect(stack.deploy(file(2), { files })).rejects.toMatchObject({
+      found: { changedSecret: `${stack.name}_key` },
+    });
     expect([await stack.describe(), await stack.results()]).toEqual(['a:1', ['1 found']]);
 
-    await stack.deploy(file(2), { files, refusedSecrets: new Set([`${stack.name}_key`]) });
+    await stack.deploy(file(2), { files, surface: { confirm: async () => true } });
     expect(await mounted(stack.name)).toBe('key_v2,key page,page');
   });
 

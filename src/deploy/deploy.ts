@@ -1,242 +1,221 @@
-// Carries out a confirmed release: record, send, wait, and note the result. The command and the editor bring the dialogs.
+// Deploys stated stacks: look, make the releases, plan, confirm, send each in turn, and undo a failure if the user wants that.
+import { once } from 'es-toolkit/function';
+import { defaultGate } from '../problems/gate';
+import type { RegistryAnswers } from '../stack/change/registry';
+import { imagesOf, resolveImages } from '../stack/change/registry';
+import type { ClusterView } from '../stack/checks';
+import type { ResolveImage } from '../stack/deploy/deploy';
+import type { Commit, ReleaseRecord } from '../stack/releases/record';
+import type { PreparedStack } from '../trials/analysis/analysis';
+import type { JudgedPlan } from '../trials/plan/plan';
+import { findObjection, readInTurn, withFreshPlans } from './attempts';
+import { findOldBuilds, readBuilds } from './builds';
+import type { Confirmed } from './carry-out';
+import { carryOut } from './carry-out';
+import type { History } from './history';
+import type { DeployableStack } from './load/load';
+import { isOutdatedPlan } from './ownership';
+import { addProblems, prepareForPlan } from './plan';
+import type { FileRelease, LoginOf } from './release';
+import { makeRelease } from './release';
+import { rollBack } from './roll-back';
+import type { Ending, Proposal, Run, RunSettings, Session } from './run';
+import { hasPassed } from './run';
+import type { Surface } from './session';
+import { openSession, readHistories } from './session';
 
-import type { Service } from '../api';
-import { messageOf } from '../api/errors';
-import type { EngineClient } from '../client/engine-client';
-import { isRefusal } from '../client/transport';
-import type { Observation } from '../diagnosis';
-import { isProvenBy } from '../rules/cause';
-import { fixedContents } from '../rules/secrets/fixed-contents';
-import { namesByID } from '../stack/compare/compare-stack';
-import { stackLabel } from '../stack/convert/namespace';
-import { runsOnce } from '../stack/releases/order';
-import type { CreatedObject, ReleaseRecord } from '../stack/releases/record';
-import { readRecords } from '../stack/releases/record';
-import { pollStack } from '../trials/doctor/poll-stack';
-import type { AppliedChange } from '../trials/run/prepared/apply';
-import { applyChange, isWhollySent } from '../trials/run/prepared/apply';
-import type { PreparedChange, Step } from '../trials/run/prepared/prepare';
-import { listUnneeded, removeObjects } from './clean-up';
-import type { Clock } from './election';
-import { outlastElection } from './election';
-import { ExpectedState } from './expected-state';
-import { describeRelease, listNeeds } from './needs';
-import { listRecords, OutdatedPlan, OwnRecord } from './recording';
-import type { Release } from './release';
-
-export interface Session {
-  readonly client: EngineClient;
-  readonly clock: Clock;
-  /** The user and the machine, for the record. */
-  readonly sender: string;
-  /** The manager's ID of each running image that has no digest, by service. */
-  readonly builds?: ReadonlyMap<string, string>;
-  /** If true, even an unchanged stack gets the wait, because the user has named a site. */
-  readonly alwaysWaits?: boolean;
+/** What a plan needs to judge the very specs that the releases send. */
+export interface PlanFacts {
+  readonly cluster: ClusterView;
+  /** The releases that the run records before its own. */
+  readonly unwritten: readonly ReleaseRecord[];
+  readonly prepared: Map<string, PreparedStack>;
+  readonly registry: RegistryAnswers;
+  readonly commit: Commit | undefined;
+  readonly laterCommits: readonly string[];
+  readonly signal: AbortSignal;
 }
 
-/** The outcome is `abandoned` if the caller doesn't wait, or stops waiting. */
-export type WaitOutcome = 'well' | 'failed' | 'unchecked' | 'abandoned';
-
-export interface WaitRequest {
-  /** The stack right before the first write. */
-  readonly before: Observation;
-  /** Set if the wait is only for the prerequisites of the next service. */
-  readonly only?: readonly string[];
-  /** A rollback runs no job, so a failure of these says nothing about its result. */
-  readonly earlierJobs: readonly string[];
-  /** True if another client has overwritten one of these services. The wait can then end. */
-  isOverwritten(services: readonly Service[]): boolean;
+export interface DeployRequest extends RunSettings {
+  readonly stacks: ReadonlyMap<string, DeployableStack>;
+  readonly prune: boolean;
+  readonly resolveImage: ResolveImage;
+  /** Set only if the user has asked to send the logins. */
+  readonly loginOf: LoginOf | undefined;
+  /** The registries' answers that an earlier plan has shown. Without them, the run asks. */
+  readonly registry?: RegistryAnswers | undefined;
+  /** With `offer`, the run asks before it takes a failed release back. */
+  readonly failureAction: 'none' | 'offer' | 'rollback';
+  /** Returns the stacks' plans in the order in which they can be deployed, or undefined if the user does without. */
+  readonly plan: (facts: PlanFacts) => Promise<readonly JudgedPlan[] | undefined>;
 }
 
-export interface ReleaseDialogs {
-  readonly signal?: AbortSignal | undefined;
-  onRecorded?(own: OwnRecord): void;
-  onStep?(step: Step): void;
-  /** Runs after the last write, also if some steps weren't sent. */
-  onSent?(applied: AppliedChange): unknown;
-  wait(request: WaitRequest): Promise<WaitOutcome>;
+export interface FileProposal extends Proposal<FileRelease>, Pick<Confirmed, 'builds'> {
+  readonly registry: RegistryAnswers;
 }
 
-export interface EndedRelease {
-  /**
-   * - `unchanged`: the stack runs this release already, and all its services are well.
-   * - `stopped`: a refusal, a conflict or a lost connection has ended the writes.
-   * - `replaced`: another client has changed the stack since.
-   */
-  readonly outcome: WaitOutcome | 'unchanged' | 'stopped' | 'replaced';
-  readonly applied?: AppliedChange | undefined;
-  /** Undefined if the release has changed nothing, so that there is nothing to take back. */
-  readonly record?: ReleaseRecord | undefined;
-  /** The services that another client has changed, and its release if it has recorded one. */
-  readonly replaced?: { readonly services: readonly string[]; readonly by: ReleaseRecord | undefined };
-  /** The objects that no release needs, but that couldn't be removed. */
-  readonly staying?: readonly CreatedObject[];
+/** Returns what a deployment would do now. It only reads. */
+export async function preview(request: DeployRequest, surface: Surface, signal: AbortSignal): Promise<FileProposal[]> {
+  const session = openSession(surface);
+  return propose(request, session, await readHistories(session, [...request.stacks.keys()]), signal);
 }
 
-/** In milliseconds. */
-const pauseTime = 500;
+/** Makes the releases, and plans them. */
+async function propose(
+  request: DeployRequest,
+  { client, readCommit }: Session,
+  histories: readonly History[],
+  signal: AbortSignal,
+  refusedSecrets?: ReadonlySet<string>,
+): Promise<FileProposal[]> {
+  const { prune, resolveImage, loginOf } = request;
+  const stacks = histories.flatMap((history) => {
+    const files = request.stacks.get(history.stack);
+    return files ? { history, files } : [];
+  });
 
-/** Throws only before the first write to a service: OutdatedPlan, or the reason why the release can't be recorded. */
-export async function deployRelease(
-  session: Session,
-  release: Release,
-  change: PreparedChange,
-  dialogs: ReleaseDialogs,
-): Promise<EndedRelease> {
-  const { client, clock } = session;
-  const { history } = release;
-  const record = describeRelease(session, release, change);
-  const needs = listNeeds(session, release, change, record);
-  if (!needs.writes && !needs.wait) return { outcome: 'unchanged' };
+  const images = stacks.flatMap(({ files }) => imagesOf(files.loaded.config));
+  const running = histories.flatMap(({ records }) => records.findLast(({ isFound }) => !isFound)?.commit ?? []);
+  const [registry, builds, { commit, laterCommits }] = await Promise.all([
+    request.registry ?? resolveImages(client, images, (image) => loginOf?.(image), signal),
+    readBuilds(
+      client,
+      histories.flatMap(({ state }) => state),
+    ),
+    readCommit(stacks[0]?.files.loaded.folder ?? '.', running),
+  ]);
 
-  const [before, networks] = await Promise.all([pollStack(client, history.stack), client.networks.list()]);
-  const own = needs.record ? await OwnRecord.open(client, history, record, clock) : undefined;
-  if (own) dialogs.onRecorded?.(own);
+  const settings = { prune, resolveImage, registry, loginOf, commit, refusedSecrets };
+  const releases = new Map<string, FileRelease>();
+  for (const { history, files } of stacks) releases.set(history.stack, await makeRelease(files, history, settings));
 
-  const expected = new ExpectedState(history.state, namesByID({ ...history.cluster, networks }));
-  const run = { ...session, release, dialogs, own, before, expected, pause: () => clock.sleep(pauseTime) };
-  const { applied, stoppedBy } = await send(run, needs.writes ? change : { result: change.result, steps: [] });
-  if (!isWhollySent(applied)) return { applied, ...(await stop(run, applied, stoppedBy)) };
+  const plans = await request.plan({
+    cluster: histories[0]?.cluster ?? {},
+    unwritten: histories.flatMap(({ unwritten }) => unwritten),
+    prepared: prepareForPlan([...releases.values()]),
+    registry,
+    commit,
+    laterCommits,
+    signal,
+  });
+  if (plans && plans.length < releases.size) throw new Error('the plan has left out a stack, so nothing was sent');
 
-  await own?.note(release.complete ? 'unfinished' : 'sent', expected.mark);
-  await dialogs.onSent?.(applied);
-  const waited = needs.wait ? await wait(run) : 'unchanged';
-  return { applied, ...(await finish(run, waited)) };
+  const proposals: FileProposal[] = [];
+  for (const { stack, tried } of plans?.map((one) => ({ stack: one.stack, tried: one })) ?? listUnplanned(releases)) {
+    const release = releases.get(stack);
+    if (!release) throw new Error(`the plan has tried ${stack}, which isn't deployed`);
+
+    const plan = tried && addProblems(tried, await findOldBuilds(client, release, settings, builds), request.gate);
+    proposals.push({ release, plan, builds, registry, prepare: once(() => release.prepare(client)) });
+  }
+  return proposals;
 }
 
-interface Run extends Session {
-  readonly release: Release;
-  readonly dialogs: ReleaseDialogs;
-  readonly own: OwnRecord | undefined;
-  readonly before: Observation;
-  readonly expected: ExpectedState;
-  pause(): Promise<unknown>;
+const listUnplanned = (releases: ReadonlyMap<string, FileRelease>) =>
+  [...releases.keys()].map((stack) => ({ stack, tried: undefined }));
+
+/** Returns an ending for each stack that it has begun or decided against. Throws if it can't read or plan. */
+export async function deploy(request: DeployRequest, surface: Surface): Promise<Ending[]> {
+  const run = { ...openSession(surface), settings: request };
+  const endings: Ending[] = [];
+
+  await withFreshPlans(run, async (refusedSecrets) => {
+    const stacks = [...request.stacks.keys()].filter((name) => !endings.some(({ stack }) => stack === name));
+    const phase = { stacks, isRollback: false };
+    const histories = endings.every(hasPassed) ? await readInTurn(run, phase) : undefined;
+    if (!histories) return;
+
+    const proposals = await run.progress({ ...phase, step: 'plan' }, async ({ signal, tell }) => {
+      const planned = await propose(request, run, histories, signal, refusedSecrets);
+      await tell({ kind: 'planned', proposals: planned });
+      return planned;
+    });
+
+    const outcome = await findObjection(run, proposals);
+    if (outcome)
+      endings.push(...proposals.map(({ release, plan }): Ending => ({ stack: release.stack, plan, outcome })));
+    else await sendInTurn(run, proposals, endings);
+  });
+
+  // The questions come last, so that no other stack's progress runs over them.
+  for (const [at, ending] of endings.entries())
+    if (request.failureAction === 'offer') endings[at] = await undoFailure(run, ending, request.urls);
+  return endings;
 }
 
-/** A wait that breaks off has seen no result. */
-function wait({ dialogs, release, before, expected }: Run, only?: readonly string[]): Promise<WaitOutcome> {
-  const isOverwritten = (services: readonly Service[]) => expected.listOverwritten(services).length > 0;
-  const earlierJobs =
-    release.details.restores === undefined ? [] : release.state.filter(runsOnce).map(({ Name }) => Name);
-  return dialogs.wait({ before, only, earlierJobs, isOverwritten }).catch(() => 'unchecked');
-}
+/**
+ * Sends each stack once the tasks of the one before run, and watches all of them together. It adds the ending of each
+ * stack that it has begun to `endings`. Throws OutdatedPlan, once those have ended.
+ */
+async function sendInTurn(
+  run: Run<DeployRequest>,
+  proposals: readonly FileProposal[],
+  endings: Ending[],
+): Promise<void> {
+  const { urls: allSites, failureAction } = run.settings;
+  // A site that is down may need all of the stacks, so only the last wait asks for it.
+  const areUp = proposals.length > 1 ? await Promise.all(allSites.map(run.isSiteUp)) : [];
+  const begun: Promise<unknown>[] = [];
+  let isStopped = false;
+  let outdated: unknown;
 
-/** `stoppedBy` is the outcome of the prerequisites that a service has waited for in vain. */
-async function send(run: Run, change: PreparedChange) {
-  const { client, release, dialogs, expected, pause } = run;
-  const gate = new AbortController();
-  const ready = new Set<string>();
-  let stoppedBy: WaitOutcome | undefined;
+  async function deployOne(proposal: FileProposal, onRunning: () => void): Promise<void> {
+    const { stack } = proposal.release;
+    const isLast = proposal === proposals.at(-1);
+    const urls = isLast ? allSites : allSites.filter((_, at) => areUp[at]);
+    const confirmed = { ...proposal, urls, onRunning, alwaysWaits: isLast && urls.length > 0 };
+    const phase = { step: 'send', stacks: [stack], isRollback: false } as const;
 
-  async function beforeStep({ kind, name, action }: Step): Promise<void> {
-    const needed = kind === 'services' && action !== 'remove' ? release.prerequisites.get(name) : undefined;
-    const open = needed?.filter((other) => !ready.has(other)) ?? [];
-    if (open.length === 0) return;
-
-    const outcome = await wait(run, open);
-    if (outcome === 'well') for (const other of open) ready.add(other);
-    else {
-      stoppedBy = outcome;
-      gate.abort();
+    const ending = await run
+      .progress(phase, (progress) => carryOut(run, confirmed, progress))
+      .catch((error: unknown): Ending => ({ stack, outcome: 'stopped', error }));
+    isStopped ||= !hasPassed(ending);
+    if (isOutdatedPlan(ending.error)) {
+      outdated = ending.error;
+      return;
     }
+
+    await run.report(ending);
+    endings.push(failureAction === 'rollback' ? await undoFailure(run, ending, urls) : ending);
   }
 
-  const applied = await applyChange(client, change, {
-    stopsAtRefusal: true,
-    signal: AbortSignal.any([gate.signal, ...(dialogs.signal ? [dialogs.signal] : [])]),
-    pause,
-    beforeStep,
-    onStep: dialogs.onStep,
-    afterStep: (step) => expected.add([step]),
-  }).catch((error: unknown) => notSent(change, error));
-  return { applied, stoppedBy };
-}
+  for (const proposal of proposals) {
+    if (isStopped) break;
 
-/** Only the check before the first write can throw. */
-const notSent = ({ steps, result }: PreparedChange, error: unknown): AppliedChange => ({
-  result,
-  sent: [],
-  failed: steps.slice(0, 1).map((step) => ({ step, error })),
-  unsent: steps.slice(1),
-  conflicts: [],
-});
-
-async function stop(run: Run, applied: AppliedChange, stoppedBy: WaitOutcome | undefined): Promise<EndedRelease> {
-  const { own, dialogs } = run;
-  const [failure] = applied.failed;
-  if (failure?.step.kind === 'secrets' && isProvenBy(fixedContents, messageOf(failure.error))) {
-    await own?.withdraw();
-    throw new OutdatedPlan(`the secret ${failure.step.name} has other contents than its file`, failure.step.name);
+    // A site's answer doesn't say which stack has broken it, so with a site each wait ends before the next stack.
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const ended = deployOne(proposal, () => allSites.length === 0 && resolve());
+    begun.push(ended);
+    await Promise.race([promise, ended]);
   }
 
-  // Only a refusal of the request itself proves that the engine hasn't made the change.
-  const isUncertain = failure && !(isRefusal(failure.error) && failure.error.status < 500);
-  const hasWritten = isUncertain || applied.sent.some(({ kind, action }) => kind === 'services' || action === 'create');
-  await (hasWritten ? own?.note('unfinished') : own?.withdraw());
-  await dialogs.onSent?.(applied);
-
-  const record = hasWritten ? own?.record : undefined;
-  if (stoppedBy === undefined) return { outcome: 'stopped', record };
-
-  const replaced = await findReplacement(run, false).catch(() => undefined);
-  return replaced ? { outcome: 'replaced', record, replaced } : { outcome: stoppedBy, record };
+  await Promise.all(begun);
+  if (outdated) throw outdated;
 }
 
-const results = { well: 'succeeded', unchanged: 'succeeded', failed: 'failed', replaced: 'replaced' } as const;
+/** A conflict means that another client is changing the stack. An unchecked result and Cancel are no failures either. */
+const isOwnFailure = ({ outcome, applied }: Ending): boolean =>
+  outcome === 'failed' || (outcome === 'stopped' && Boolean(applied?.failed.length));
 
-async function finish(run: Run, waited: WaitOutcome | 'unchanged'): Promise<EndedRelease> {
-  const { client, release, own, expected, pause } = run;
-  const { stack } = release.history;
-  const isGood = waited === 'well' || waited === 'unchanged';
+/** The values of `--accept` apply only to the deployment, so the rollback gets the default gate. */
+async function undoFailure(run: Run<DeployRequest>, ending: Ending, urls: readonly URL[]): Promise<Ending> {
+  const { stack, record } = ending;
+  if (!record || !isOwnFailure(ending)) return ending;
 
-  let replaced: EndedRelease['replaced'];
-  try {
-    replaced = await outlastElection(run.clock, () => findReplacement(run, isGood));
-    if (!replaced && !(await complete(run))) return { outcome: 'stopped', record: own?.record };
-  } catch {
-    return { outcome: waited === 'failed' ? waited : 'unchecked', record: own?.record };
-  }
-
-  const outcome = replaced ? 'replaced' : waited;
-  if (!own) return { outcome, replaced };
-
-  const isSeen = outcome !== 'abandoned' && outcome !== 'unchecked';
-  const isWhole = !replaced || !release.complete;
-  await own.note(isWhole ? (isSeen ? results[outcome] : 'sent') : 'unfinished', expected.mark);
-  if (replaced) return { outcome, record: own.record, replaced };
-
-  const kept = await own.trim();
-  const staying = isSeen ? await removeObjects(client, stack, listUnneeded(release, own.record, kept), pause) : [];
-  return { outcome, record: own.record, staying };
-}
-
-/** If the release counts as good, the stack must have exactly its specs, whoever has changed them. */
-async function findReplacement({ client, release, expected, own }: Run, isGood: boolean) {
-  const { stack, records } = release.history;
-  const all = await client.services.list({ filters: { label: [`${stackLabel}=${stack}`] } });
-  const services = [
-    ...(isGood ? expected.listChanged(all) : expected.listOverwritten(all)),
-    ...expected.listMissing(all),
-  ];
-  if (services.length === 0) return undefined;
-
-  const newest = await listRecords(client, stack)
-    .then((configs) => readRecords(configs, stack).at(-1))
-    .catch(() => undefined);
-  const isLater = newest && newest.number > ((own?.record ?? records.at(-1))?.number ?? 0);
-  return { services, by: isLater ? newest : undefined };
-}
-
-/** Returns false if the writes that follow the wait were refused. */
-async function complete({ client, release, expected, pause }: Run): Promise<boolean> {
-  const change = await release.complete?.(client);
-  if (!change) return true;
-
-  const before = change.steps.map(({ before }) => ({ Spec: before?.spec }) as Service);
-  if (expected.listChanged(before).length > 0) return false;
-
-  const applied = await applyChange(client, change, { stopsAtRefusal: true, pause });
-  expected.add(applied.sent);
-  return isWhollySent(applied);
+  const consent = run.settings.failureAction === 'rollback' ? 'given' : 'ask';
+  const request = {
+    ...run.settings,
+    stack,
+    urls,
+    consent,
+    gate: defaultGate,
+    to: 'automatic',
+    newest: record,
+  } as const;
+  const rollback = await rollBack(request, run).catch(async (error: unknown) => {
+    const broken: Ending = { stack, outcome: 'refused', error, isRollback: true };
+    await run.report(broken);
+    return broken;
+  });
+  return { ...ending, rollback };
 }

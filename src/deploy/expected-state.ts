@@ -3,8 +3,8 @@ import type { Service, ServiceSpec } from '../api';
 import { isRolledBack } from '../observation/observation';
 import type { StackState } from '../stack/releases/state';
 import { isSameService, markState, specsByName, withNames } from '../stack/releases/state';
-import type { SentStep } from '../trials/run/prepared/apply';
 import { isSameValue } from '../trials/run/prepared/edits';
+import type { SentStep } from './writes/apply';
 
 export class ExpectedState {
   readonly #specs: Map<string, ServiceSpec>;

@@ -1,18 +1,11 @@
 // The releases of one stack, as one reading of the swarm shows them.
 import type { Service } from '../api';
 import type { ClusterView } from '../stack/checks';
+import { isGood } from '../stack/releases/facts';
 import type { ReleaseRecord } from '../stack/releases/record';
 import { readRecords } from '../stack/releases/record';
 import type { StackState } from '../stack/releases/state';
-import {
-  isSameState,
-  isSound,
-  listForeignChanges,
-  markState,
-  readState,
-  runsRelease,
-  servicesOfStack,
-} from '../stack/releases/state';
+import { listForeignChanges, markState, readState, runsRelease, servicesOfStack } from '../stack/releases/state';
 import type { SavedStates } from './saved-states';
 import { recordsOfSavedStates } from './saved-states';
 
@@ -28,8 +21,6 @@ export interface History {
   readonly records: readonly ReleaseRecord[];
   /** Those that the next run records before its own: this machine's saved states, and what another tool has made. */
   readonly unwritten: readonly ReleaseRecord[];
-  /** The newest record, if its run has died after its last write. The next run corrects its result. */
-  readonly corrected?: ReleaseRecord | undefined;
   /** The file of saved states, if it goes once they are recorded. */
   readonly saved?: SavedStates | undefined;
 }
@@ -44,11 +35,7 @@ export function readHistory(cluster: ClusterView, stack: string, saved?: SavedSt
   const movesSaved = stored.every(({ time, sender }, at) => sender === undefined && time === moved[at]?.time);
   const known = movesSaved ? moved : stored;
 
-  const newest = known.at(-1);
-  const corrected =
-    newest?.result === 'sending' && runsRelease(state, newest) ? ({ ...newest, result: 'sent' } as const) : undefined;
-  const own = corrected ? known.with(-1, corrected) : known;
-  const records = isForeign(state, own) ? [...own, describeFound(cluster, stack, state, newest)] : own;
+  const records = completeRecords(known, state, (before) => describeFound(cluster, stack, state, before));
 
   return {
     stack,
@@ -57,14 +44,27 @@ export function readHistory(cluster: ClusterView, stack: string, saved?: SavedSt
     state,
     records,
     unwritten: records.slice(stored.length),
-    corrected,
     saved: movesSaved ? saved : undefined,
   };
 }
 
-function isForeign(state: StackState, records: readonly ReleaseRecord[]): boolean {
-  const newest = records.at(-1);
-  return newest?.result === 'found' ? !runsRelease(state, newest) : listForeignChanges(state, records).length > 0;
+/** Returns a history without the parts that the caller has passed in, so that another thread needn't copy them back. */
+export async function unpackHistory(swarm: ClusterView, stack: string, savedStates: SavedStates | undefined) {
+  const { cluster: _, saved, ...history } = readHistory(swarm, stack, savedStates);
+  return { history, movesSaved: saved !== undefined };
+}
+
+/** Adds what the running specs show: that a run has died after its last write, or that another tool has changed the stack. */
+export function completeRecords(
+  known: readonly ReleaseRecord[],
+  state: StackState,
+  describeFound: (before: ReleaseRecord | undefined) => ReleaseRecord,
+): readonly ReleaseRecord[] {
+  const newest = known.at(-1);
+  if (newest && runsRelease(state, newest)) return known.with(-1, { ...newest, written: 'wholly' });
+
+  const isForeign = newest?.isFound || listForeignChanges(state, known).length > 0;
+  return isForeign ? [...known, describeFound(newest)] : known;
 }
 
 function describeFound(cluster: ClusterView, stack: string, state: StackState, before?: ReleaseRecord): ReleaseRecord {
@@ -73,7 +73,9 @@ function describeFound(cluster: ClusterView, stack: string, state: StackState, b
     stack,
     number: (before?.number ?? 0) + 1,
     time: writes.length > 0 ? new Date(Math.max(...writes)).toISOString() : timeOf(cluster),
-    result: 'found',
+    written: 'wholly',
+    verdict: 'unseen',
+    isFound: true,
     mark: markState(state),
     services: [...state],
     defaulted: [],
@@ -86,49 +88,8 @@ function describeFound(cluster: ClusterView, stack: string, state: StackState, b
 
 export const timeOf = ({ time }: ClusterView): string => new Date(Date.parse(time ?? '') || 0).toISOString();
 
-/** A rollback stands for the release that it has restored. */
-export const originOf = ({ number, restores = number }: ReleaseRecord): number => restores;
-
-/** Returns the number of a release that has this state, and that is still kept. */
-const findOrigin = (records: readonly ReleaseRecord[], origin: number): ReleaseRecord | undefined =>
-  records.find(({ number }) => number === origin) ?? records.find(({ restores }) => restores === origin);
-
-/** Returns the release before the running one, so that each rollback goes one deployment further back. */
-export function findPrevious({ records, state }: History): ReleaseRecord | undefined {
-  const newest = records.at(-1);
-  if (!newest) return undefined;
-  if (newest.result !== 'failed' && !isSound(newest)) return findWayBack(records);
-
-  const isEarlier = (record: ReleaseRecord) => record.number < originOf(newest) && isSound(record);
-  const previous = records.findLast(
-    (record) => isEarlier(record) && hasServices(record) && !isSameState(state, record.services),
-  );
-  const isFailedDeployment = newest.result === 'failed' && newest.restores === undefined;
-  return previous ?? (isFailedDeployment ? findWayBack(records) : undefined);
-}
-
-const hasServices = ({ services }: ReleaseRecord): boolean => services.length > 0;
-
-/**
- * Returns the release that ran before the newest one, which has failed or is unfinished. A rollback is tried again, and
- * doesn't go further back.
- */
-export function findWayBack(records: readonly ReleaseRecord[]): ReleaseRecord | undefined {
-  const newest = records.at(-1);
-  if (!newest) return undefined;
-  if (newest.restores !== undefined) return findOrigin(records, newest.restores);
-
-  // A release whose result nobody has seen may be the very one that has failed now.
-  const isProven = ({ result }: ReleaseRecord) => result === 'succeeded' || result === 'found';
-  const earlier = records.findLast(
-    (record) => isSound(record) && (isProven(record) || !isSameState(record.services, newest.services)),
-  );
-  const isNewStack = !earlier && newest.number === 1;
-  return isNewStack ? { ...newest, number: 0, services: [], result: 'found', commit: undefined } : earlier;
-}
-
-/** Returns the records that go. The last sound release stays, however many have failed since. */
+/** Returns the records that go. The last release that was seen working stays, however many have followed. */
 export function listExpired(records: readonly ReleaseRecord[]): ReleaseRecord[] {
-  const lastSound = records.findLast(isSound);
-  return records.slice(0, -maxRecords).filter((record) => record !== lastSound);
+  const lastGood = records.findLast(isGood);
+  return records.slice(0, -maxRecords).filter((record) => record !== lastGood);
 }

@@ -2,8 +2,8 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runsRelease } from '../stack/releases/state';
-import type { EndedRelease } from './deploy';
-import type { RollbackTarget } from './rollback';
+import type { Ending } from './run';
+import { hasPassed as passes } from './run';
 import type { Way } from './testing/machine';
 import { openSwarm, tagged } from './testing/machine';
 
@@ -17,7 +17,7 @@ const outside = fc.oneof(
   fc.record({ does: fc.constant('docker'), tags }),
   fc.record({ does: fc.constant('hotfix'), service: fc.constantFrom('a', 'b'), value: fc.nat(3) }),
 );
-const target = fc.oneof(fc.constantFrom<RollbackTarget>('previous', 'before-failure'), fc.integer({ min: 1, max: 8 }));
+const target = fc.oneof(fc.constantFrom('previous', 'automatic'), fc.integer({ min: 1, max: 8 }));
 const own = fc.oneof(
   { weight: 3, arbitrary: fc.record({ does: fc.constant('deploy'), tags, prune: fc.boolean() }) },
   { weight: 2, arbitrary: fc.record({ does: fc.constant('roll back'), target }) },
@@ -33,8 +33,6 @@ const step = fc.oneof(outside, { weight: 4, arbitrary: fc.record({ act: own, mac
 type ValueOf<Of> = Of extends fc.Arbitrary<infer Value> ? Value : never;
 type Act = ValueOf<typeof outside> | ValueOf<typeof own>;
 
-const passes = ({ outcome }: EndedRelease) => ['well', 'unchanged', 'abandoned'].includes(outcome);
-
 it('after the status 0 the swarm is the named release, and a rollback ends only in a state that has run', async () => {
   const counts = { deployments: 0, rollbacks: 0, overtaken: 0 };
 
@@ -43,7 +41,7 @@ it('after the status 0 the swarm is the named release, and a rollback ends only 
     const haveRun = new Set(['']);
     const look = async () => void haveRun.add(await stack.describe());
 
-    async function perform(act: Act, way: Way = {}): Promise<EndedRelease | undefined> {
+    async function perform(act: Act, way: Way = {}): Promise<Ending | undefined> {
       if (act.does === 'deploy') return stack.deploy(tagged(act.tags), { ...way, prune: act.prune });
       if (act.does === 'roll back') return stack.rollBack(act.target, way);
 
@@ -77,7 +75,7 @@ it('after the status 0 the swarm is the named release, and a rollback ends only 
         return base.transport.request(request);
       });
 
-      const way = { client: through, outcome: one.outcome, session: { sender: `user@machine-${machine}` } };
+      const way = { client: through, outcome: one.outcome, surface: { sender: `user@machine-${machine}` } };
       const ended = await perform(act, way).catch(() => undefined);
       if (isRaced && ended && !passes(ended)) counts.overtaken++;
       if (!ended || !passes(ended) || (isRaced && !ended.applied)) continue;

@@ -1,20 +1,29 @@
 // Decides how much work a release needs. A stack that runs it already, and is well, needs none.
 import { isEqual } from 'es-toolkit/predicate';
 import type { ConfigSpec } from '../api';
-import { stateOf } from '../diagnosis/state';
-import type { Observation } from '../observation/observation';
-import { tasksByService } from '../observation/observation';
 import { sameSpec } from '../simulation/swarm/orchestrator/spec-equality';
-import { runsOnce } from '../stack/releases/order';
+import { isGood } from '../stack/releases/facts';
 import type { CreatedObject, ReleaseRecord } from '../stack/releases/record';
 import { isSameState } from '../stack/releases/state';
 import type { PreparedChange, Step } from '../trials/run/prepared/prepare';
-import type { Session } from './deploy';
 import type { History } from './history';
 import { timeOf } from './history';
+import type { Look } from './look';
+import { describeBefore } from './look';
 import type { Release } from './release';
 
-export function describeRelease({ sender, builds = new Map() }: Session, release: Release, change: PreparedChange) {
+interface Circumstances {
+  readonly sender: string;
+  /** The manager's ID of each running image that has no digest, by service. */
+  readonly builds: ReadonlyMap<string, string>;
+  readonly look: Look;
+}
+
+export function describeRelease(
+  release: Release,
+  change: PreparedChange,
+  { sender, builds, look }: Circumstances,
+): ReleaseRecord {
   const { history, state, versions, details } = release;
   const { stack, cluster, records } = history;
   const before = records.at(-1);
@@ -35,12 +44,14 @@ export function describeRelease({ sender, builds = new Map() }: Session, release
     number,
     sender,
     time: timeOf(cluster),
-    result: 'sending',
+    written: 'partly',
+    verdict: 'unseen',
+    before: describeBefore(history, look),
     services: [...state],
     earlierBuilds: Object.fromEntries([...builds].filter(([name]) => history.state.some(({ Name }) => Name === name))),
     created: [...(before?.created ?? []).filter(({ kind, name }) => exists(history, kind, name)), ...created],
     secrets: Object.fromEntries([...earlierHashes, ...hashes]),
-  } satisfies ReleaseRecord;
+  };
 }
 
 const exists = ({ cluster }: History, kind: CreatedObject['kind'], name: string): boolean =>
@@ -48,26 +59,34 @@ const exists = ({ cluster }: History, kind: CreatedObject['kind'], name: string)
     ? (cluster.networks ?? []).some(({ Name }) => Name === name)
     : (cluster[kind] ?? []).some(({ Spec }) => Spec.Name === name);
 
-export function listNeeds(session: Session, release: Release, change: PreparedChange, record: ReleaseRecord) {
-  const { history, state, details } = release;
-  const newest = history.records.at(-1);
-  const changesStack = !isSameState(history.state, state) || change.steps.some(changesObject);
+/** `history` is the reading without the look's verdict, because only a wait makes a release good for its own run. */
+export function listNeeds(
+  { records, state, unwritten }: Pick<History, 'records' | 'state' | 'unwritten'>,
+  record: ReleaseRecord,
+  steps: readonly Step[],
+  look: Look,
+  alwaysWaits: boolean,
+) {
+  const newest = records.at(-1);
+  const changesStack = !isSameState(state, record.services) || steps.some(changesObject);
 
   const isRecorded =
-    newest?.result === 'succeeded' &&
-    history.unwritten.length === 0 &&
-    details.restores === undefined &&
+    newest !== undefined &&
+    isGood(newest) &&
+    !newest.isFound &&
+    unwritten.length === 0 &&
+    record.restores === undefined &&
     isEqual([newest.defaulted, newest.secrets], [record.defaulted, record.secrets]);
-  const written = new Set(change.steps.map(({ name }) => name));
-  const runsJob = state.some((spec) => runsOnce(spec) && written.has(spec.Name));
-  const hasOpenResult = newest !== undefined && newest.result !== 'succeeded' && newest.result !== 'found';
-  const isBusy = changesStack || runsJob || hasOpenResult || !isWell(history);
+  const runsJob = steps.some(({ name }) => look.jobs.has(name));
+  const hasOpenResult = newest !== undefined && !isGood(newest) && !newest.isFound;
+  const isWell = [...look.services.values()].every((health) => health === 'well');
+  const isBusy = changesStack || runsJob || hasOpenResult || !isWell;
 
   return {
     record: changesStack || !isRecorded,
     // A write renews the nodes' login, resumes a paused update, and lets the engine compare a secret's contents.
-    writes: isBusy || !isRecorded || details.sendsLogins,
-    wait: state.length > 0 && (isBusy || session.alwaysWaits === true),
+    writes: isBusy || !isRecorded || record.sendsLogins,
+    wait: record.services.length > 0 && (isBusy || alwaysWaits),
   };
 }
 
@@ -75,11 +94,4 @@ export function listNeeds(session: Session, release: Release, change: PreparedCh
 function changesObject({ kind, action, before, request }: Step): boolean {
   const labelsOf = (spec: unknown) => (spec as ConfigSpec | undefined)?.Labels;
   return kind !== 'services' && (action !== 'update' || !sameSpec(labelsOf(before?.spec), labelsOf(request.body)));
-}
-
-function isWell({ cluster, running }: History): boolean {
-  const swarm: Observation = { ...cluster, now: Date.parse(timeOf(cluster)) };
-  return running.every(
-    (service) => stateOf(service, tasksByService(swarm).get(service.ID) ?? [], swarm).kind === 'well',
-  );
 }

@@ -5,10 +5,9 @@ import type { Problem } from '../problems/problem';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import type { RegistryAnswer } from '../stack/change/registry';
 import { findLostBuilds, findOldBuilds, readBuilds } from './builds';
-import { listRollbackFacts, planRollback } from './plan-rollback';
+import { listNewVolumes, planRollback } from './plan-rollback';
 import type { ReleaseSettings } from './release';
-import type { RollbackTarget } from './rollback';
-import { findTarget, needsLogins } from './rollback';
+import { needsLogins } from './rollback';
 import type { Way } from './testing/machine';
 import { openSwarm, tagged } from './testing/machine';
 
@@ -93,16 +92,14 @@ describe('a deployment of the same tag', () => {
 describe('a rollback', () => {
   it('stops if its tag has been rebuilt, and doubts a build that it can’t see', async () => {
     const stack = newStack();
-    const session = {
-      builds: new Map([
-        [`${stack.name}_a`, 'old'],
-        ['foreign', 'x'],
-      ]),
-    };
+    const containers = [`${stack.name}_a`, 'foreign'].map((name) => ({
+      ImageID: 'old',
+      Labels: { 'com.docker.swarm.service.name': name },
+    }));
     await stack.deploy(tagged({ a: 1, b: 1 }));
     await stack.deploy(
       { services: { ...tagged({ a: 1 }, { labels: { v: '2' } }).services, ...tagged({ b: 2 }).services } },
-      { session },
+      { client: intercept(({ path }) => (path.startsWith('/containers/json') ? answer(containers) : undefined)) },
     );
     const find = async (build?: string) =>
       texts(await findLostBuilds(withBuild(build), await stack.rollback('previous')));
@@ -124,12 +121,21 @@ describe('a rollback', () => {
     const stack = newStack();
     for (const tag of [1, 2, 3, 4]) await stack.deploy(tagged({ a: tag }), tag === 2 ? { loginOf: () => 'e30=' } : {});
     const history = await stack.history();
-    expect([1, 2, 3].map((number) => needsLogins(history, findTarget(history, number)))).toEqual([true, true, false]);
+    expect(history.records.slice(0, 3).map((record) => needsLogins(history, record))).toEqual([true, true, false]);
   });
 
-  async function factsOf(stack: Stack, to: RollbackTarget) {
+  async function planOf(stack: Stack, to: number | 'previous', isTried = false) {
     const rollback = await stack.rollback(to);
-    return listRollbackFacts(rollback, await rollback.prepare(client), []);
+    const change = isTried ? await rollback.prepare(client) : { steps: [], result: [] };
+    const { judgements } = await planRollback(
+      rollback,
+      { change, problems: [], gate: defaultGate },
+      { host: nodeTimers },
+    );
+    return {
+      problems: judgements.map(({ problem }) => problem),
+      stops: judgements.filter(stops).map(({ code }) => code),
+    };
   }
 
   const withJob = (tag: number) => ({
@@ -144,14 +150,14 @@ describe('a rollback', () => {
     await stack.deploy(withJob(1));
     await stack[way](withJob(2));
     await newStack().deploy(tagged({ a: 1 }));
-    expect(texts((await factsOf(stack, 'previous')).problems)).toContain(`${stack.name}_migrate`);
+    expect(texts((await planOf(stack, 'previous')).problems)).toContain(`${stack.name}_migrate`);
   });
 
   it('names no job that has run before its release, and no server', async () => {
     const stack = newStack();
     await stack.deploy(withJob(1));
     for (const tag of [2, 3]) await stack.deploy(tagged({ a: tag }, { deploy: { replicas: 1 } }), { prune: false });
-    expect((await factsOf(stack, 'previous')).problems).toEqual([]);
+    expect((await planOf(stack, 'previous')).problems).toEqual([]);
   });
 
   it.each([
@@ -169,13 +175,60 @@ describe('a rollback', () => {
       });
       await stack.deploy(file({ volumes: ['old:/data'] }));
       await stack.deploy(file({ image, volumes }), { outcome });
-      expect([...(await factsOf(stack, 'previous')).newVolumes]).toEqual(expected);
+      expect([...listNewVolumes(await stack.rollback('previous'))]).toEqual(expected);
 
       // Once a sound release before the running one has had the volume, it isn't new.
       await stack.deploy(file({ image, volumes, labels: { v: '3' } }), { outcome: 'failed' });
-      expect([...(await factsOf(stack, 1)).newVolumes]).toEqual(outcome === 'well' ? [] : expected);
+      expect([...listNewVolumes(await stack.rollback(1))]).toEqual(outcome === 'well' ? [] : expected);
     },
   );
+
+  const withSecret = (tag: number, more = {}) => ({
+    ...tagged({ a: tag }, { secrets: ['key'], ...more }),
+    secrets: { key: { file: 'key' } },
+    volumes: { rows: {} },
+  });
+
+  it.each([
+    ['a good release has replaced', 'two', 'well', ['replaced-secret']],
+    ['only a failed release has replaced', 'two', 'failed', []],
+    ['no release has replaced', 'one', 'well', []],
+  ] as const)('that brings back a secret which %s', async (_, key, outcome, expected) => {
+    const stack = newStack();
+    await stack.deploy(withSecret(1), { files: { key: 'one' } });
+    await stack.deploy(withSecret(2), { files: { key }, outcome });
+    expect((await planOf(stack, 1)).stops).toEqual(expected);
+  });
+
+  it('doesn’t stop for a secret that a later release has mounted again', async () => {
+    const stack = newStack();
+    for (const [tag, key] of ['one', 'two'].entries()) await stack.deploy(withSecret(tag), { files: { key } });
+    await stack.deploy(withSecret(3), { files: { key: 'one' }, outcome: 'failed' });
+    expect([(await planOf(stack, 1)).stops, (await planOf(stack, 2)).stops]).toEqual([[], []]);
+  });
+
+  it.each([
+    [{}, []],
+    [
+      {
+        image: 'postgres:17',
+        environment: { POSTGRES_PASSWORD_FILE: '/run/secrets/key' },
+        volumes: ['rows:/var/lib/postgresql/data'],
+      },
+      ['replaced-secret'],
+    ],
+  ])('over a release of 0.9.0 stops only for a database’s password (%#)', async (more, expected) => {
+    const stack = newStack();
+    for (const key of ['one', 'two']) await stack.deploy(withSecret(1, more), { files: { key } });
+    const rollback = await stack.rollback(1);
+    const records = rollback.history.records.map(({ before: _, ...record }) => record);
+
+    const facts = { change: { steps: [], result: [] }, problems: [], gate: defaultGate };
+    const plan = await planRollback({ ...rollback, history: { ...rollback.history, records } }, facts, {
+      host: nodeTimers,
+    });
+    expect(plan.judgements.filter(stops).map(({ code }) => code)).toEqual(expected);
+  });
 
   it('is tried on a copy, and stopped if the earlier release can’t start there', async () => {
     const stack = newStack();
@@ -183,11 +236,7 @@ describe('a rollback', () => {
     await stack.deploy(file('exit 1'));
     for (const seconds of [1, 2]) await stack.deploy(file(`sleep 9999${seconds}`));
 
-    async function listStops(to: number) {
-      const { cluster } = await stack.history();
-      const { judgements } = await planRollback(await factsOf(stack, to), defaultGate, { cluster, host: nodeTimers });
-      return judgements.filter(stops).map(({ problem }) => problem.code);
-    }
+    const listStops = async (to: number) => (await planOf(stack, to, true)).stops;
     expect(await listStops(1)).toEqual(['update-paused']);
     expect([await listStops(2), await listStops(3)]).toEqual([[], []]);
   });

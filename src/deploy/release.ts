@@ -19,10 +19,10 @@ import type { StackState } from '../stack/releases/state';
 import { specsByName } from '../stack/releases/state';
 import type { Version } from '../stack/releases/versions';
 import { chooseVersions, withVersions } from '../stack/releases/versions';
-import { prepareDeployment } from '../trials/run/prepared/deployment';
 import type { PreparedChange } from '../trials/run/prepared/prepare';
 import type { History } from './history';
 import type { DeployableStack } from './load/load';
+import { prepareDeployment } from './writes/deployment';
 
 /** Returns the user's login for an image's registry, encoded for the engine. */
 export type LoginOf = (image: string) => string | undefined;
@@ -37,8 +37,12 @@ export interface Release {
   readonly details: Pick<RecordContents, 'commit' | 'restores' | 'defaulted' | 'sendsLogins'>;
   /** Gives the specs their objects' IDs. Throws Docker's error if an external object is missing. */
   prepare(client: EngineClient): Promise<PreparedChange<readonly { readonly id: string; readonly name: string }[]>>;
-  /** Prepares the writes that follow the wait. They replace no task. */
-  readonly complete?: ((client: EngineClient) => Promise<PreparedChange>) | undefined;
+  /** The services that get a second write once their update has completed. It replaces no task. */
+  readonly paced?:
+    | { readonly names: readonly string[]; prepare(client: EngineClient): Promise<PreparedChange> }
+    | undefined;
+  /** The services whose earlier rollback has paused. They get no write, because each write ends a pause. */
+  readonly paused?: readonly string[];
 }
 
 export interface FileRelease extends Release, DeployableStack {
@@ -73,7 +77,7 @@ export async function makeRelease(
   const { converted, refusal } = convertServices({ ...files, loaded }, stack);
   const before = specsByName(history.state);
   const wanted = converted.map((spec) => chooseImage(spec, before.get(spec.Name), settings));
-  const prerequisites = findPrerequisites(loaded.config, stack, wanted);
+  const prerequisites = findPrerequisites(loaded.config, stack, wanted, cluster);
   const specs = inWritingOrder(wanted, history.state, prerequisites);
 
   const inFiles = specsByName(specs);

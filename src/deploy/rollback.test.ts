@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { removeObjects } from './clean-up';
-import { findTarget, makeRollback } from './rollback';
+import { makeRollback } from './rollback';
 import { openSwarm, tagged } from './testing/machine';
 
 const { newStack, client, trial, intercept, dropAt } = await openSwarm();
@@ -28,7 +28,7 @@ describe('a rollback', () => {
       expect(await stack.describe()).toBe(state);
     }
     // Rollbacks count among the ten records, so the first release has gone.
-    await expect(stack.rollBack('previous')).rejects.toThrow('no sound release');
+    await expect(stack.rollBack('previous')).rejects.toThrow('no earlier release');
   });
 
   it('after a new deployment goes back to what that has replaced, and then past the rollback', async () => {
@@ -45,37 +45,42 @@ describe('a rollback', () => {
 
   it('without a target takes back only a failed or unfinished release, and only once', async () => {
     const stack = newStack();
-    await expect(stack.rollBack('before-failure')).rejects.toThrow('has no stack');
+    await expect(stack.rollBack('automatic')).rejects.toThrow('has no stack');
     await stack.deploy(pair(1));
     await stack.deploy(pair(2));
-    await expect(stack.rollBack('before-failure')).rejects.toThrow('release 2 of s');
+    await expect(stack.rollBack('automatic')).rejects.toThrow('release 2 of s');
 
     for (const way of [{ outcome: 'failed' as const }, { client: dropAt(2, false) }]) {
       await stack.deploy(pair(3), way);
-      await stack.rollBack('before-failure', { outcome: 'failed' });
-      await stack.rollBack('before-failure');
+      await stack.rollBack('automatic', { client: dropAt(1, false) });
+      await stack.rollBack('automatic');
       expect(await stack.describe()).toBe('a:2, b:2');
-      await expect(stack.rollBack('before-failure')).rejects.toThrow("hasn't failed");
+      await expect(stack.rollBack('automatic')).rejects.toThrow('was seen working');
     }
 
     await stack.deploy(pair(4), { outcome: 'failed' });
     await stack.hotfix('a', 'FIX=1');
-    await expect(stack.rollBack('before-failure')).rejects.toThrow('made by another tool');
+    await expect(stack.rollBack('automatic')).rejects.toThrow('another tool has made');
   });
 
-  it('of a second try passes the first one, whose result nobody has seen', async () => {
+  it('of a second try passes the first one, which has never worked', async () => {
     const stack = newStack();
-    await stack.deploy(pair(1));
-    await stack.deploy(pair(2), { outcome: 'abandoned' });
-    await stack.deploy(pair(2), { outcome: 'failed' });
-    await stack.rollBack('before-failure');
-    expect(await stack.describe()).toBe('a:1, b:1');
+    const file = (command: string) => ({
+      services: { a: { image: 'alpine', command, environment: { RUNS: command } } },
+    });
+    await stack.deploy(file('sleep 99999'));
+    await stack.deploy(file('false'), { outcome: 'abandoned' });
+    await trial.pass(60_000);
+
+    const { rollback } = await stack.deploy(file('false'), { outcome: 'real', request: { failureAction: 'rollback' } });
+    expect([rollback?.outcome, await stack.describe()]).toEqual(['well', 'alpine:latest RUNS=sleep 99999']);
+    expect(await stack.results()).toEqual(['1 succeeded', '2 failed', '3 failed', '4 succeeded']);
   });
 
   it('removes a first release only if that has failed', async () => {
     const good = newStack();
     await good.deploy(pair(1));
-    await expect(good.rollBack('previous')).rejects.toThrow('no sound release');
+    await expect(good.rollBack('previous')).rejects.toThrow('no earlier release');
 
     const bad = newStack();
     await bad.deploy(pair(1), { client: dropAt(3, false) });
@@ -95,7 +100,7 @@ describe('a rollback', () => {
     await stack.deploy(pair(3), { client: dropAt(2, false) });
     await stack.deploy(pair(4));
 
-    await expect(stack.rollBack(9)).rejects.toThrow('The swarm keeps these: 1, 2, 3, 4');
+    await expect(stack.rollBack(9)).rejects.toThrow('It has these: 1, 2, 3, 4');
     for (const number of [2, 3]) await expect(stack.rollBack(number)).rejects.toThrow('never sent as a whole');
     await stack.rollBack(1);
     expect(await stack.describe()).toBe('a:1, b:1');
@@ -138,7 +143,7 @@ describe('a rollback', () => {
     const through = intercept(({ method }) => (method === 'DELETE' && left-- > 0 ? refusal(400, message) : undefined));
     const pause = vi.fn(async () => {});
 
-    const stay = await removeObjects(through, name, [{ kind: 'networks', name, release: 1 }], pause);
+    const stay = await removeObjects(through, name, [{ kind: 'networks', name, release: 1 }], pause, async () => true);
     expect([stay.map(({ kind }) => kind), pause.mock.calls.length]).toEqual([staying, pauses]);
   });
 
@@ -148,7 +153,7 @@ describe('a rollback', () => {
     await stack.deploy({ services: { a: { image: 'acme/a:1' } } });
     await stack.deploy({ services: { a: broken } }, { outcome: 'failed' });
 
-    await stack.rollBack('before-failure');
+    await stack.rollBack('automatic');
     expect(await stack.describe()).toBe('a:1');
   });
 
@@ -173,6 +178,9 @@ describe('a rollback', () => {
       { deploy: { replicas: 0, labels, update_config: { parallelism: 1 }, rollback_config: { parallelism: 5 } } },
     );
 
+  /** With a login to send, a rollback can't use the engine's own. */
+  const withLogin = { loginOf: () => btoa('{"username":"ann"}'), request: { withRegistryAuth: true } };
+
   it('replaces tasks at the pace of rollback_config, and ends with the release’s own spec', async () => {
     const stack = newStack();
     const pace = async () => (await client.services.inspect(`${stack.name}_a`)).Spec.UpdateConfig?.Parallelism;
@@ -185,21 +193,21 @@ describe('a rollback', () => {
     await stack.deploy(paced(1));
     for (const next of [paced(2), paced(1, { team: 'red' })]) {
       await stack.deploy(next);
-      await stack.rollBack('previous', { dialogs: { wait } });
+      await stack.rollBack('previous', { ...withLogin, wait });
       seen.push(await pace());
     }
-    expect(seen).toEqual([5, 1, 1, 1]);
+    expect(seen).toEqual([5, 1, 1, 1, 1]);
     expect((await stack.results()).at(-1)).toBe('5 succeeded');
   });
 
   it('writes each service once if it has no pace of its own, or if it is gone', async () => {
     const stack = newStack();
     for (const tag of [1, 2]) await stack.deploy(tagged({ a: tag }));
-    expect((await stack.rollback(1)).complete).toBeUndefined();
+    expect((await stack.rollback(1, withLogin)).paced).toBeUndefined();
 
     await stack.deploy(paced(3));
     await stack.deploy(tagged({ b: 4 }));
-    expect((await stack.rollback(3)).complete).toBeUndefined();
+    expect((await stack.rollback(3)).paced).toBeUndefined();
   });
 
   it('leaves a change alone that another client has made before its last writes', async () => {
@@ -207,7 +215,7 @@ describe('a rollback', () => {
     for (const tag of [1, 2]) await stack.deploy(paced(tag));
     const wait = () => stack.hotfix('a', 'FIX=1').then(() => 'well' as const);
 
-    const { outcome } = await stack.rollBack('previous', { dialogs: { wait } });
+    const { outcome } = await stack.rollBack('previous', { ...withLogin, wait });
     expect([outcome, await stack.describe(), (await stack.results()).at(-2)]).toEqual([
       'replaced',
       'a:1 FIX=1',
@@ -237,9 +245,9 @@ describe('a rollback', () => {
   );
 
   it.each([
-    ['the engine refuses them', 'POST', 'a:1'],
-    ['another client changes the service right before them', 'GET', 'a:1 FIX=1'],
-  ])('has stopped at its last writes if %s', async (_, method, state) => {
+    ['the engine refuses them', 'POST', 'stopped', 'a:1'],
+    ['another client changes the service right before them', 'GET', 'replaced', 'a:1 FIX=1'],
+  ])('has stopped at its last writes if %s', async (_, method, expected, state) => {
     const stack = newStack();
     for (const tag of [1, 2]) await stack.deploy(paced(tag));
     let isArmed = false;
@@ -254,8 +262,8 @@ describe('a rollback', () => {
       return 'well' as const;
     }
 
-    const { outcome } = await stack.rollBack('previous', { client: through, dialogs: { wait } });
-    expect([outcome, await stack.describe()]).toEqual(['stopped', state]);
+    const { outcome } = await stack.rollBack('previous', { ...withLogin, client: through, wait });
+    expect([outcome, await stack.describe()]).toEqual([expected, state]);
   });
 
   it.each([
@@ -279,13 +287,21 @@ describe('a rollback', () => {
     const ContainerSpec = { Image: 'acme/a:2', Privileges: { CredentialSpec: { Config: 'login' } } };
     const services = [{ Name: `${stack.name}_a`, TaskTemplate: { ContainerSpec } }];
 
-    const rollback = makeRollback(history, { ...findTarget(history, 1), services }, undefined);
+    const rollback = makeRollback(history, { target: (await stack.rollback(1)).target, services }, undefined);
     expect(JSON.stringify((await rollback.prepare(client)).steps[0]?.request.body)).toContain(`"Config":"${ID}"`);
   });
 
   it('has nothing to remove if an object is gone already', async () => {
     const gone = { kind: 'secrets', name: 'gone', release: 1 } as const;
-    expect(await removeObjects(client, 'any', [gone], async () => {})).toEqual([]);
+    expect(
+      await removeObjects(
+        client,
+        'any',
+        [gone],
+        async () => {},
+        async () => true,
+      ),
+    ).toEqual([]);
   });
 
   it('that dies at that pace is unfinished, and the next one finishes it', async () => {
@@ -297,7 +313,7 @@ describe('a rollback', () => {
       isDead = true;
       return 'well' as const;
     }
-    await stack.rollBack('previous', { client: through, dialogs: { wait } });
+    await stack.rollBack('previous', { ...withLogin, client: through, wait });
     expect((await stack.results()).at(-1)).toBe('4 unfinished');
 
     await stack.rollBack('previous');

@@ -1,56 +1,28 @@
 // Turns an earlier release into a new one. No request concerns a volume, and none starts a job.
 
 import type { Service, ServiceSpec } from '../api';
+import { attempt } from '../api/errors';
 import { withTask } from '../api/spec-edits';
 import type { EngineClient } from '../client/engine-client';
-import { isRunning } from '../observation/observation';
-import { imageOf, mayComplete } from '../stack/change/specs';
+import { emptyLogin, registryKeyOf } from '../client/registry-login';
+import { isRunning, tasksByService } from '../observation/observation';
+import { hasSpec, isLive } from '../observation/slots';
+import { sameSpec } from '../simulation/swarm/orchestrator/spec-equality';
+import { imageOf } from '../stack/change/specs';
 import type { ClusterView } from '../stack/checks';
+import { namesByID } from '../stack/compare/compare-stack';
 import { isPredefined } from '../stack/compare/predefined';
 import { keepStoredForms } from '../stack/deploy/stored-forms';
-import { inWritingOrder, runsOnce } from '../stack/releases/order';
+import { runsOnce, toObservation } from '../stack/releases/lifetime';
+import { inWritingOrder } from '../stack/releases/order';
 import type { ReleaseRecord } from '../stack/releases/record';
-import type { StackState } from '../stack/releases/state';
-import { atRollbackPace, isSameService, isSound, listDifferences, specsByName } from '../stack/releases/state';
+import { atRollbackPace, isSameService, replacesTasks, specsByName, withNames } from '../stack/releases/state';
 import { prepareChange } from '../trials/run/prepared/prepare';
 import type { History } from './history';
-import { findPrevious, findWayBack, originOf } from './history';
+import { withoutJobRuns } from './jobs';
 import type { LoginOf, Release } from './release';
-
-/** A number, the release before the running one, or the one before a release that has failed or is unfinished. */
-export type RollbackTarget = number | 'previous' | 'before-failure';
-
-/** Thrown if the stack has no release to return to. */
-export class NoWayBack extends Error {
-  override name = 'NoWayBack';
-}
-
-/** Throws NoWayBack. */
-export function findTarget(history: History, target: RollbackTarget): ReleaseRecord {
-  const { stack, records } = history;
-  const newest = records.at(-1);
-  if (!newest) throw new NoWayBack(`the swarm has no stack ${stack}`);
-
-  if (typeof target === 'number') {
-    const record = records.find(({ number }) => number === target);
-    const numbers = records.map(({ number }) => number).join(', ');
-    if (!record) throw new NoWayBack(`${stack} has no release ${target}. The swarm keeps these: ${numbers}`);
-    if (record.result === 'sending' || record.result === 'unfinished')
-      throw new NoWayBack(`release ${target} of ${stack} was never sent as a whole, so it has never run`);
-    return record;
-  }
-
-  if (target === 'before-failure' && isSound(newest)) {
-    const state = newest.result === 'found' ? 'was made by another tool' : "hasn't failed";
-    throw new NoWayBack(
-      `release ${newest.number} of ${stack} ${state}, so nothing was taken back. To take it back anyway, add --to previous`,
-    );
-  }
-
-  const record = target === 'previous' ? findPrevious(history) : findWayBack(records);
-  if (!record) throw new NoWayBack(`the swarm keeps no sound release of ${stack} before the running one`);
-  return record;
-}
+import type { WayBack } from './way-back';
+import { originOf } from './way-back';
 
 /** True if a release since the target has sent the user's logins, so that the nodes may need them now too. */
 export const needsLogins = ({ records }: History, target: ReleaseRecord): boolean =>
@@ -60,30 +32,47 @@ export interface Rollback extends Release {
   readonly target: ReleaseRecord;
 }
 
-/** Throws if the release needs a network, a secret or a config that is gone. */
-export function makeRollback(history: History, target: ReleaseRecord, loginOf: LoginOf | undefined): Rollback {
-  const { cluster, running } = history;
-  const state = withoutJobRuns(history, target.services);
-  const before = specsByName(history.state);
-  const changed = state.filter((spec) => !isSameService(before.get(spec.Name), spec));
-  const specs = inWritingOrder(changed, history.state, new Map()).map((spec) => withIDs(spec, cluster));
+export const isRollback = (release: Release): release is Rollback => release.details.restores !== undefined;
 
-  // The engine follows `rollback_config` only for a service's very last spec, and then ignores a new login.
-  const needsPace = (spec: ServiceSpec) => {
-    const now = before.get(spec.Name);
-    const replacesTasks = now && listDifferences(now, spec).some((member) => member.startsWith('TaskTemplate'));
-    return Boolean(replacesTasks) && !isSameService(atRollbackPace(spec), spec);
-  };
-  const paced = new Set(changed.filter(needsPace).map(({ Name }) => Name));
-  const first = specs.map((spec) => (paced.has(spec.Name) ? atRollbackPace(spec) : spec));
+/**
+ * - `update`: one ordinary write is as gentle as a rollback.
+ * - `engine`: the engine's own rollback leads to the spec.
+ * - `paced`: the first write has the pace of a rollback, and a second one restores `update_config`.
+ */
+type Way = 'update' | 'engine' | 'paced';
+
+interface Write {
+  readonly spec: ServiceSpec;
+  /** Undefined if the service is gone. */
+  readonly service: Service | undefined;
+  readonly way: Way;
+}
+
+/** Throws if the release needs a network, a secret or a config that is gone. */
+export function makeRollback(history: History, { target, services }: WayBack, loginOf: LoginOf | undefined): Rollback {
+  const { cluster, running } = history;
+  const present = specsByName(history.state);
+  const byName = new Map(running.map((service) => [service.Spec.Name, service]));
+
+  const wanted = withoutJobRuns(history, services);
+  const paused = wanted.filter((spec) => hasPausedAt(spec, history, byName.get(spec.Name), present.get(spec.Name)));
+  const state = wanted.map((spec) => (paused.includes(spec) ? (present.get(spec.Name) ?? spec) : spec));
+
+  // The engine's rollback brings back the login of the previous spec, which may have expired.
+  const mayUseEngine = !loginOf && !needsLogins(history, target);
+  const changed = state.filter((spec) => !isSameService(present.get(spec.Name), spec));
+  const writes = inWritingOrder(changed, history.state, new Map()).map((recorded): Write => {
+    const spec = withIDs(recorded, cluster);
+    const service = byName.get(spec.Name);
+    if (!service || !needsPace(recorded, history, service, present.get(spec.Name)))
+      return { spec, service, way: 'update' };
+
+    return { spec, service, way: mayUseEngine && isEnginesWayBack(spec, service, cluster) ? 'engine' : 'paced' };
+  });
+
   const kept = specsByName(state);
   const removed = running.filter(({ Spec }) => !kept.has(Spec.Name));
-
-  async function complete(client: EngineClient) {
-    const last = specs.filter(({ Name }) => paced.has(Name));
-    const services = await Promise.all(last.map(({ Name }) => client.services.inspect(Name)));
-    return prepareChange(client, (to) => write(to, { specs: last, services, removed: [], loginOf }), services);
-  }
+  const paced = writes.filter(({ way }) => way === 'paced').map(({ spec }) => spec);
 
   const { commit, defaulted } = target;
   return {
@@ -93,55 +82,87 @@ export function makeRollback(history: History, target: ReleaseRecord, loginOf: L
     prerequisites: new Map(),
     versions: [],
     details: { commit, defaulted, restores: originOf(target), sendsLogins: loginOf !== undefined },
-    prepare: (client) =>
-      prepareChange(client, (to) => write(to, { specs: first, services: running, removed, loginOf }), running),
-    complete: paced.size > 0 ? complete : undefined,
+    prepare: (client) => prepareChange(client, (to) => write(to, writes, removed, loginOf), running),
+    paced: paced.length > 0 ? { names: paced.map(({ Name }) => Name), prepare: (to) => endPace(to, paced) } : undefined,
+    paused: paused.map(({ Name }) => Name),
   };
 }
 
-/** True for a job, and for a service whose tasks have done their work and don't restart. */
-export function isOneShot(service: Service, { tasks = [] }: ClusterView): boolean {
-  const own = tasks.filter(({ ServiceID }) => ServiceID === service.ID);
-  const hasCompleted = !own.some(isRunning) && own.some(({ Status }) => Status.State === 'complete');
-  return runsOnce(service.Spec) || (mayComplete(service) && hasCompleted);
+function hasOutdatedTasks(service: Service, { cluster }: History): boolean {
+  const tasks = tasksByService(toObservation(cluster)).get(service.ID) ?? [];
+  return tasks.some((task) => isLive(task) && isRunning(task) && !hasSpec(task, service.Spec.TaskTemplate));
 }
 
-/** Each write runs a job again, so a job keeps its present spec, and one that is gone stays away. */
-function withoutJobRuns({ running, state, cluster }: History, target: StackState): StackState {
-  const present = specsByName(state);
-  const jobs = new Set(running.filter((service) => isOneShot(service, cluster)).map(({ Spec }) => Spec.Name));
+const isPaused = ({ UpdateStatus }: Service): boolean => Boolean(UpdateStatus?.State.endsWith('paused'));
 
-  // A server that has completed only because its new version is broken has no such mark in the target.
-  const wasServer = (spec: ServiceSpec) => !runsOnce(spec) && !mayComplete({ Spec: spec });
-  return target.flatMap((spec) => {
-    const isJob = runsOnce(spec) || (jobs.has(spec.Name) && !wasServer(spec));
-    return isJob ? (present.get(spec.Name) ?? []) : spec;
-  });
+/** True if the engine has paused on its way to these very tasks, so that the remaining ones may be all that serves. */
+function hasPausedAt(spec: ServiceSpec, history: History, service?: Service, present?: ServiceSpec): boolean {
+  return (
+    service !== undefined && isPaused(service) && !replacesTasks(present, spec) && hasOutdatedTasks(service, history)
+  );
 }
 
-interface Writes {
-  readonly specs: StackState;
-  readonly services: readonly Service[];
-  readonly removed: readonly Service[];
-  readonly loginOf: LoginOf | undefined;
+function needsPace(spec: ServiceSpec, history: History, service: Service, present: ServiceSpec | undefined): boolean {
+  if (runsOnce(spec, toObservation(history.cluster)) || isSameService(atRollbackPace(spec), spec)) return false;
+  return replacesTasks(present, spec) || hasOutdatedTasks(service, history);
 }
 
-/** The removals come first, because they may free a port. */
-async function write(client: EngineClient, { specs, services, removed, loginOf }: Writes) {
+/** Without `rollback_config`, the engine would stop a task first, even if the file starts its successor first. */
+function isEnginesWayBack(spec: ServiceSpec, { PreviousSpec }: Service, cluster: ClusterView): boolean {
+  if (!PreviousSpec || (!spec.RollbackConfig && spec.UpdateConfig?.Order === 'start-first')) return false;
+
+  const names = namesByID(cluster);
+  const listIDs = ({ TaskTemplate: { ContainerSpec } }: ServiceSpec) => [
+    ContainerSpec?.Secrets?.map(({ SecretID }) => SecretID),
+    ContainerSpec?.Configs?.map(({ ConfigID }) => ConfigID),
+  ];
+  return (
+    isSameService(withNames(PreviousSpec, names), withNames(spec, names)) &&
+    sameSpec(listIDs(PreviousSpec), listIDs(spec))
+  );
+}
+
+/** The removals come first, because they may free a port on the copy. The run sends them as late as it can. */
+async function write(client: EngineClient, writes: readonly Write[], removed: readonly Service[], loginOf?: LoginOf) {
   for (const { ID } of removed) await client.services.remove(ID);
 
-  const byName = new Map(services.map((service) => [service.Spec.Name, service]));
   const written = [];
-  for (const spec of specs) {
-    const now = byName.get(spec.Name);
+  for (const { spec, service, way } of writes) {
     const login = loginOf?.(imageOf(spec.TaskTemplate));
-    if (now) {
-      const update = keepStoredForms(withTask(spec, { ForceUpdate: now.Spec.TaskTemplate.ForceUpdate }), now.Spec);
-      await client.services.update(now.ID, now.Version.Index, update, {}, login);
-    }
-    written.push({ id: now?.ID ?? (await client.services.create(spec, login)).ID, name: spec.Name });
+    if (service?.PreviousSpec && way === 'engine')
+      await client.services.update(service.ID, service.Version.Index, service.PreviousSpec, { rollback: 'previous' });
+    else if (service) await update(client, service, way === 'paced' ? atRollbackPace(spec) : spec, login);
+
+    written.push({ id: service?.ID ?? (await client.services.create(spec, login)).ID, name: spec.Name });
   }
   return written;
+}
+
+const registryOf = (spec: ServiceSpec | undefined) => spec && attempt(() => registryKeyOf(imageOf(spec.TaskTemplate)));
+
+/** Without a login of the user's, the service gets the one that the engine has for the image's registry, or none. */
+function update(client: EngineClient, service: Service, spec: ServiceSpec, login?: string): Promise<unknown> {
+  const { ID, Version, Spec, PreviousSpec } = service;
+  const body = keepStoredForms(withTask(spec, { ForceUpdate: Spec.TaskTemplate.ForceUpdate }), Spec);
+  if (login !== undefined && login !== emptyLogin) return client.services.update(ID, Version.Index, body, {}, login);
+  if (registryOf(spec) === registryOf(Spec)) return client.services.update(ID, Version.Index, body);
+
+  return registryOf(spec) === registryOf(PreviousSpec)
+    ? client.services.update(ID, Version.Index, body, { registryAuthFrom: 'previous-spec' })
+    : client.services.update(ID, Version.Index, body, {}, emptyLogin);
+}
+
+/** Leaves out each service whose update hasn't completed, because the write would resume it at the wrong pace. */
+async function endPace(client: EngineClient, specs: readonly ServiceSpec[]) {
+  const services = await Promise.all(specs.map(({ Name }) => client.services.inspect(Name)));
+
+  async function writeAll(to: EngineClient) {
+    for (const service of services) {
+      const spec = specs.find(({ Name }) => Name === service.Spec.Name);
+      if (spec && (service.UpdateStatus?.State ?? 'completed') === 'completed') await update(to, service, spec);
+    }
+  }
+  return prepareChange(client, writeAll, services);
 }
 
 /** Gives a recorded spec the present IDs of its secrets and configs. The engine finds networks by their names. */

@@ -4,7 +4,9 @@ import type { ServiceSpec } from '../api';
 import { attempt } from '../api/errors';
 import type { ClusterView } from '../stack/checks';
 import { namesByID } from '../stack/compare/compare-stack';
-import type { ReleaseRecord, ReleaseResult } from '../stack/releases/record';
+import type { ReleaseResult } from '../stack/releases/facts';
+import { factsOfResults } from '../stack/releases/facts';
+import type { ReleaseRecord } from '../stack/releases/record';
 import { serviceSpec } from '../stack/releases/record';
 import type { StackState } from '../stack/releases/state';
 import { isSameState, readState, specsByName, withNames } from '../stack/releases/state';
@@ -62,7 +64,8 @@ export function recordsOfSavedStates(
     const number = records.length + 1;
     const created = [...(records.at(-1)?.created ?? []), ...made.map((object) => ({ ...object, release: number }))];
     const unknown = { defaulted: [], earlierBuilds: {}, secrets: {} };
-    records.push({ stack, number, time, result, services: [...services], sendsLogins, created, ...unknown });
+    const facts = factsOfResults[result];
+    records.push({ stack, number, time, services: [...services], sendsLogins, created, ...unknown, ...facts });
   }
 
   for (const [at, state] of states.entries()) {

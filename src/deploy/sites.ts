@@ -2,7 +2,7 @@
 import { getPage } from '../client/node/get-page';
 import { hiddenValue } from '../formats/credentials';
 import type { SiteAnswer } from '../rules/routes/site-failed';
-import { endlessRedirects } from '../rules/routes/site-failed';
+import { endlessRedirects, isFailedVisit, listVisits } from '../rules/routes/site-failed';
 import { redirectStatuses } from '../trials/connections/logs/access-log';
 import type { SiteWatch } from '../trials/doctor/sites';
 
@@ -32,6 +32,12 @@ export async function askSite(url: URL, timeout = times.answer): Promise<SiteAns
     const { code, name } = error as NodeJS.ErrnoException;
     return `no answer (${signal.aborted ? 'timeout' : (code ?? name)})`;
   }
+}
+
+/** One lost request is no outage, so a site gets a second one. */
+export async function isSiteUp(url: URL): Promise<boolean> {
+  const answers = async () => !listVisits({ name: '', answers: [await askSite(url)] }).some(isFailedVisit);
+  return (await answers()) || answers();
 }
 
 /** Returns a redirect's target, with the user's login, if it has the same origin, or is the same host's usual HTTPS port. */

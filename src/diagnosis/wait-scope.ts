@@ -1,20 +1,11 @@
-// Decides which updates, dependencies and one-shot services belong to the deployment that is being awaited.
+// Decides which updates and dependencies belong to the deployment that is being awaited.
 
 import type { Service, Task } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
-import {
-  hasHealthCheck,
-  healthCheckTimes,
-  isDeclaredOneShot,
-  isLabelledOneShot,
-  minute,
-  publishesPorts,
-  restartsAfterSuccess,
-} from '../observation/ends';
-import { historyOf } from '../observation/history';
+import { hasHealthCheck, minute } from '../observation/ends';
 import type { Observation } from '../observation/observation';
-import { byID, isJob, isRunning, isUpdating, stackOf, stateSince, tasksByService } from '../observation/observation';
+import { byID, isRunning, isUpdating, stackOf, stateSince, tasksByService } from '../observation/observation';
 import { isLive } from '../observation/slots';
 import { sameSpec } from '../simulation/swarm/orchestrator/spec-equality';
 import { stateOf } from './state';
@@ -141,35 +132,4 @@ function readyTimeOf(task: Task): number {
   if (isRunning(task)) return since + (hasHealthCheck(task.Spec) ? 0 : startGrace);
   if (task.Status.State === 'complete') return since;
   return isLive(task) ? Number.POSITIVE_INFINITY : 0;
-}
-
-export interface Lifetime {
-  readonly runsOnce: boolean;
-  /** True if `runsOnce` is a guess: no label decides it, and the spec allows both answers. */
-  readonly isGuess: boolean;
-}
-
-const permanentName = /(^|[_-])(worker|consumer|listener|scheduler|agent|daemon|server)s?$/;
-
-/**
- * Decides whether a service runs once or permanently, given one of its new tasks. The restart condition `on-failure` isn't
- * enough to decide, because servers often use it too.
- */
-export function lifetimeOf(service: Service, task: Task, tasks: readonly Task[], swarm: Observation): Lifetime {
-  if (isJob(service)) return { runsOnce: false, isGuess: false };
-  const label = isLabelledOneShot(service);
-  if (label !== undefined) return { runsOnce: label, isGuess: false };
-  if (restartsAfterSuccess(task) || publishesPorts(service) || healthCheckTimes(task))
-    return { runsOnce: false, isGuess: false };
-
-  const history = historyOf(service, tasks, swarm);
-  const runs = history.tasks.map((other) => history.runOf(other));
-  if (isDeclaredOneShot(service) || runs.some(({ outcome }) => outcome === 'done'))
-    return { runsOnce: true, isGuess: true };
-
-  const ranUntilStopped =
-    history.earlierUptime(task) > 0 || runs.some(({ outcome, duration }) => outcome === 'stopped' && duration > 0);
-  const seemsPermanent =
-    task.Spec.RestartPolicy?.Condition !== 'none' || permanentName.test(service.Spec.Name) || ranUntilStopped;
-  return { runsOnce: !seemsPermanent, isGuess: true };
 }

@@ -3,11 +3,11 @@ import type { NetworkAttachment, Service, Task } from '../api';
 import { english } from '../formats/message';
 import { withMemory } from '../observation/history/memory';
 import type { Observation } from '../observation/observation';
+import { lifetimeOf } from '../stack/releases/lifetime';
 import type { Attempt, ServiceFacts } from './testing/timeline';
 import { checked, image, oneShot, port, restart, serviceOf, slotAt, swarmAt, taskOf } from './testing/timeline';
 import type { Verdict, WaitOptions } from './wait';
 import { atTimeout, DeploymentWatch } from './wait';
-import { lifetimeOf } from './wait-scope';
 
 /** Returns a service and its tasks at a given second. */
 type Course = (now: number) => readonly [Service, readonly Task[]];

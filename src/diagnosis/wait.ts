@@ -2,7 +2,6 @@
 // display.
 import type { Service, Task } from '../api';
 import { say } from '../formats/message';
-import { minute } from '../observation/ends';
 import type { Observation } from '../observation/observation';
 import { isRolledBack } from '../observation/observation';
 import { isLive } from '../observation/slots';
@@ -10,10 +9,14 @@ import type { ServiceProblem } from '../observation/swarm-problem';
 import { causeOf } from '../rules/codes';
 import { rolledBack } from '../rules/updates/rolled-back';
 import { updatePaused } from '../rules/updates/update-paused';
+import type { Lifetime } from '../stack/releases/lifetime';
+import { lifetimeOf, recentTime } from '../stack/releases/lifetime';
 import type { ServiceState } from './state';
 import { stateOf } from './state';
-import type { Lifetime } from './wait-scope';
-import { findReadyTime, lifetimeOf, startGrace, updatedEarlier } from './wait-scope';
+import { findReadyTime, startGrace, updatedEarlier } from './wait-scope';
+
+/** The milliseconds for which the wait for a stack wants a task without a health check to run. */
+export const defaultMinUptime = 30_000;
 
 export interface WatchedService {
   readonly service: Service;
@@ -143,7 +146,7 @@ export class DeploymentWatch {
     }
     if (!awaitsOneShots) return { service, state, pause };
     // A task that started long before the wait doesn't belong to the awaited deployment.
-    const recent = tasks.filter((task) => Date.parse(task.CreatedAt) > this.#began! - 5 * minute);
+    const recent = tasks.filter((task) => Date.parse(task.CreatedAt) > this.#began! - recentTime);
     const live = recent.find(isLive);
     const task = live ?? recent[0];
     const lifetime = task ? lifetimeOf(service, task, tasks, swarm) : undefined;

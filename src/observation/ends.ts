@@ -15,9 +15,10 @@ export const restartDelayOf = ({ Spec }: Task): number =>
   (Spec.RestartPolicy?.Delay ?? defaultRestartDelay * 1e6) / 1e6;
 
 /** True if the swarm restarts a task that exits with 0. */
-export const restartsAfterSuccess = ({ Spec }: Task): boolean => (Spec.RestartPolicy?.Condition || 'any') === 'any';
+export const restartsAfterSuccess = ({ Spec }: Pick<Task, 'Spec'>): boolean =>
+  (Spec.RestartPolicy?.Condition || 'any') === 'any';
 
-export const publishesPorts = ({ Spec }: Service): boolean => Boolean(Spec.EndpointSpec?.Ports?.length);
+export const publishesPorts = ({ Spec }: Pick<Service, 'Spec'>): boolean => Boolean(Spec.EndpointSpec?.Ports?.length);
 
 /** The label that says, with `true` or `false`, whether a service runs once. */
 export const oneShotLabel = 'swarmscope.one-shot';
@@ -34,7 +35,7 @@ export const isServer = (service: Service): boolean => !(isLabelledOneShot(servi
 const oneShotName = /(^|[_-])(migrat\w*|seed|init|setup)$/;
 
 /** True if a service's tasks are meant to end: its label says so, or else its name, such as `migrate`. */
-export const isDeclaredOneShot = (service: Service): boolean =>
+export const isDeclaredOneShot = (service: Pick<Service, 'Spec'>): boolean =>
   isLabelledOneShot(service) ?? (!publishesPorts(service) && oneShotName.test(service.Spec.Name));
 
 /** True if a spec has its own health check, which a task passes before it runs. The API doesn't show an image's check. */
@@ -42,7 +43,9 @@ export const hasHealthCheck = ({ ContainerSpec }: TaskSpec): boolean =>
   (ContainerSpec?.Healthcheck?.Test?.[0] ?? 'NONE') !== 'NONE';
 
 /** Returns the soonest and latest time, in milliseconds, at which a failing health check stops its task. */
-export function healthCheckTimes({ Spec }: Task): { readonly soonest: number; readonly latest: number } | undefined {
+export function healthCheckTimes({
+  Spec,
+}: Pick<Task, 'Spec'>): { readonly soonest: number; readonly latest: number } | undefined {
   const check = Spec.ContainerSpec?.Healthcheck;
   if (!check || check.Test?.[0] === 'NONE' || !(check.Test?.length || check.Interval)) return undefined;
   const [interval, retries] = [check.Interval || 30e9, check.Retries || 3];

@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Service } from '../api';
 import type { EngineClient } from '../client/engine-client';
-import { watchSites } from '../deploy/sites';
 import type { WaitSettings } from '../deploy/wait';
 import { awaitStack } from '../deploy/wait';
 import type { SwarmProblem } from '../diagnosis';
@@ -70,11 +69,8 @@ export async function waitWithProgress(
   remember(settings.before?.services);
   remember(await withTimeout(listTimeout, () => client.services.list()).catch(() => undefined));
 
-  await using siteWatch = urls.length > 0 ? watchSites(urls) : undefined;
-  // A wait for some of the services needs only their tasks.
-  const host = settings.only ? undefined : nodeTimers;
   const dialogs = { progress, crash, ...(progressDetail === 'all' && { hint }) };
-  const judged = await awaitStack(client, stack, { ...settings, ...dialogs, clock: waitClock, host, siteWatch });
+  const judged = await awaitStack(client, stack, { ...settings, ...dialogs, clock: waitClock, host: nodeTimers, urls });
   return toShown(judged, isPassedOn(values));
 }
 

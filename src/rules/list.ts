@@ -170,6 +170,7 @@ import { lostFile } from './secrets/lost-file';
 import { missingObject } from './secrets/missing-object';
 import { missingSecret } from './secrets/missing-secret';
 import { otherPassword } from './secrets/other-password';
+import { replacedSecret } from './secrets/replaced-secret';
 import { secretAsPassword } from './secrets/secret-as-password';
 import { unreadConfig } from './secrets/unread-config';
 import { unreadableSecret } from './secrets/unreadable-secret';
@@ -291,6 +292,7 @@ export const families = {
   secrets: [
     missingObject,
     fixedContents,
+    replacedSecret,
     secretAsPassword,
     missingSecret,
     unreadableSecret,

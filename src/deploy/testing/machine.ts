@@ -1,37 +1,69 @@
-// A machine that deploys to a simulated swarm, without the plan and without real time.
+// A machine that runs `deploy` on a simulated swarm, without the plan and without real time.
 import { afterAll } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import type { Transport, TransportRequest } from '../../client/transport';
+import { english } from '../../formats/message';
+import { defaultGate } from '../../problems/gate';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { deployStack } from '../../stack/deploy/deploy';
+import { summarizeFacts } from '../../stack/releases/facts';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { TrialCluster } from '../../trials/copy/trial-cluster';
-import type { ReleaseDialogs, Session, WaitOutcome } from '../deploy';
-import { deployRelease } from '../deploy';
+import type { JudgedSwarm } from '../../trials/doctor/judged';
+import type { JudgedPlan } from '../../trials/plan/plan';
+import type { DeployRequest } from '../deploy';
+import { deploy } from '../deploy';
 import { readHistory } from '../history';
 import { loadForDeployment } from '../load/load';
-import type { Release, ReleaseSettings } from '../release';
+import { addLook, lookAt } from '../look';
+import type { ReleaseSettings } from '../release';
 import { makeRelease } from '../release';
-import type { RollbackTarget } from '../rollback';
-import { findTarget, makeRollback } from '../rollback';
+import { rollBack } from '../roll-back';
+import { makeRollback } from '../rollback';
+import type { Ending, Ports, RunEvent, Session, WaitOutcome, WaitRequest } from '../run';
 import type { SavedStates } from '../saved-states';
+import { awaitStack } from '../wait';
+import type { RollbackTarget } from '../way-back';
+import { findWayBack } from '../way-back';
 
 export interface Way extends Partial<ReleaseSettings> {
   readonly client?: EngineClient;
-  readonly outcome?: WaitOutcome;
-  readonly dialogs?: Partial<ReleaseDialogs>;
-  readonly session?: Partial<Session>;
+  /** The result of each wait. A failure is one that the tasks don't show. With `real`, the tasks decide. */
+  readonly outcome?: WaitOutcome | 'real';
+  readonly wait?: (request: WaitRequest) => Promise<WaitOutcome>;
+  readonly on?: { readonly [Kind in RunEvent['kind']]?: (event: Extract<RunEvent, { kind: Kind }>) => unknown };
+  readonly signal?: AbortSignal;
+  readonly request?: Partial<DeployRequest>;
+  readonly surface?: Partial<Session & Ports>;
   readonly saved?: SavedStates;
   /** The files beside the stack file, by name. */
   readonly files?: Readonly<Record<string, string>>;
   readonly env?: Readonly<Record<string, string>>;
 }
 
-export async function openSwarm() {
-  const trial = await TrialCluster.open({ host: nodeTimers });
+type Target = RollbackTarget | number;
+const toTarget = (to: Target): RollbackTarget => (typeof to === 'number' ? { number: to } : to);
+
+const statuses = { well: 0, abandoned: 0, failed: 1, unchecked: 2 };
+const judgedAs = (outcome: WaitOutcome) =>
+  ({
+    status: statuses[outcome],
+    judgements: outcome === 'failed' ? [{ outcome: 'stops', problem: { code: 'error-responses' } }] : [],
+  }) as unknown as JudgedSwarm;
+
+/** Turns the reason why a run hasn't begun into an error. */
+function unlessRefused(ending: Ending | undefined): Ending {
+  if (ending?.error && !ending.applied) throw ending.error;
+  if (ending && ending.outcome !== 'refused') return ending;
+  throw new Error(ending?.reason ? english(ending.reason) : 'refused');
+}
+
+export async function openSwarm(nodes = 3) {
+  const trial = await TrialCluster.open({ host: nodeTimers, nodes });
   afterAll(() => trial.close());
   const { client } = trial;
-  const clock = { now: () => trial.now, sleep: (milliseconds: number) => trial.pass(milliseconds) };
+  const sleep = (milliseconds: number) => trial.pass(milliseconds);
+  const clock = { now: () => trial.now, sleep, repeat: () => ({ [Symbol.dispose]() {} }) };
   let stackCount = 0;
 
   function load(file: object, { files = {}, env = {} }: Way = {}) {
@@ -43,36 +75,83 @@ export async function openSwarm() {
     return loadForDeployment(['stack.yml'], { folder: '/here', env, read });
   }
 
-  async function carryOut(release: Release, way: Way) {
-    const through = way.client ?? client;
-    const session = { client: through, clock, sender: 'ann@laptop', ...way.session };
-    const wait = () => trial.pass(60_000).then(() => way.outcome ?? 'well');
-    return deployRelease(session, release, await release.prepare(through), { wait, ...way.dialogs });
+  /** It polls every three seconds, and makes no trial at its end. */
+  const waitForTasks = (through: EngineClient, { stack, ...request }: WaitRequest) =>
+    awaitStack(through, stack, {
+      ...request,
+      gate: defaultGate,
+      ignored: [],
+      clock: { now: clock.now, sleep: () => sleep(3_000) },
+      isSilenced: async () => false,
+      urls: [],
+    });
+
+  function makeSurface(way: Way): Session & Ports {
+    const { client: through = client, outcome = 'well', signal = new AbortController().signal } = way;
+    const wait = async (request: WaitRequest) => {
+      if (outcome === 'real') return waitForTasks(through, request);
+      return judgedAs(await (way.wait?.(request) ?? sleep(60_000).then(() => outcome)));
+    };
+
+    return {
+      client: through,
+      clock,
+      sender: 'ann@laptop',
+      readSwarm: () => readCluster(outcome === 'real' ? through : client),
+      readSaved: async () => way.saved,
+      readCommit: async () => ({ commit: way.commit, laterCommits: [] }),
+      readLogins: async () => way.loginOf ?? (() => undefined),
+      planRollback: async () => ({ judgements: [] }) as unknown as JudgedPlan,
+      isSiteUp: async () => true,
+      wait,
+      confirm: async (question) => ('outdated' in question ? Promise.reject(question.outdated) : true),
+      progress: (_, work) => work({ signal, tell: (event) => way.on?.[event.kind]?.(event as never) }),
+      report() {},
+      ...way.surface,
+    };
   }
+
+  const settingsOf = ({ outcome, request }: Way) =>
+    ({
+      gate: defaultGate,
+      consent: 'given',
+      timeout: 600_000,
+      urls: [],
+      detaches: outcome === 'abandoned',
+      ...request,
+    }) as const;
 
   function newStack(name = `s${++stackCount}`) {
     const history = async (way: Way = {}) => readHistory(await readCluster(client), name, way.saved);
-    const settings = {
-      prune: true,
-      resolveImage: 'never',
-      registry: new Map(),
-      loginOf: undefined,
-      commit: undefined,
-    } as const;
+    const settings = { prune: true, resolveImage: 'never', registry: new Map(), loginOf: undefined } as const;
     const release = async (file: object, way: Way = {}) =>
-      makeRelease(await load(file, way), await history(way), { ...settings, ...way });
-    const rollback = async (to: RollbackTarget, way: Way = {}) => {
-      const before = await history(way);
-      return makeRollback(before, findTarget(before, to), way.loginOf);
-    };
+      makeRelease(await load(file, way), await history(way), { ...settings, commit: undefined, ...way });
+
+    async function rollback(to: Target, way: Way = {}) {
+      const read = await history(way);
+      const look = lookAt(read, []);
+      const found = findWayBack(addLook(read, look), toTarget(to), look);
+      if ('text' in found) throw new Error(english(found));
+      return makeRollback(addLook(read, look), found, way.loginOf);
+    }
+
+    async function deployFile(file: object, way: Way = {}) {
+      const { prune, resolveImage, registry, loginOf } = { ...settings, ...way };
+      const stacks = new Map([[name, await load(file, way)]]);
+      const request = { stacks, prune, resolveImage, registry, loginOf, plan: async () => undefined };
+      return unlessRefused(
+        (await deploy({ ...request, failureAction: 'none', ...settingsOf(way) }, makeSurface(way)))[0],
+      );
+    }
 
     return {
       name,
       history,
       release,
       rollback,
-      deploy: async (file: object, way: Way = {}) => carryOut(await release(file, way), way),
-      rollBack: async (to: RollbackTarget, way: Way = {}) => carryOut(await rollback(to, way), way),
+      deploy: deployFile,
+      rollBack: async (to: Target, way: Way = {}) =>
+        unlessRefused(await rollBack({ ...settingsOf(way), stack: name, to: toTarget(to) }, makeSurface(way))),
       async deployWithDocker(file: object, way: Way = {}) {
         const { loaded, read } = await load(file, way);
         await deployStack(
@@ -99,7 +178,7 @@ export async function openSwarm() {
           .sort()
           .join(', ');
       },
-      results: async () => (await history()).records.map(({ number, result }) => `${number} ${result}`),
+      results: async () => (await history()).records.map((record) => `${record.number} ${summarizeFacts(record)}`),
     };
   }
 
@@ -112,17 +191,21 @@ export async function openSwarm() {
     return new EngineClient({ label: 'intercepted', request, open: refuse, hijack: refuse, close() {} });
   }
 
-  /** Returns a client that dies at a write, before or after the engine has got it. Without `isKilled`, it loses only that one. */
+  /**
+   * Returns a client that dies at a write, before or after the engine has got it. Without `isKilled`, it loses only that
+   * one. The release's record is write 0.
+   */
   function dropAt(position: number, arrives: boolean, isKilled = true): EngineClient {
     let writes = 0;
     return intercept(async (request) => {
-      const isCut = request.method !== 'GET' && writes++ === position;
+      const counts = request.method !== 'GET' && (writes > 0 || request.path === '/configs/create');
+      const isCut = counts && writes++ === position;
       if (isCut && arrives) await client.transport.request(request);
       if (isCut || (isKilled && writes > position)) throw new Error('socket hang up');
     });
   }
 
-  return { trial, client, clock, newStack, carryOut, intercept, dropAt };
+  return { trial, client, clock, newStack, intercept, dropAt };
 }
 
 /** Returns a stack file whose services have these tags, and no tasks. */

@@ -1,11 +1,11 @@
 // Says why a prepared change wasn't sent, or was sent only in part.
 import { messageOf } from '../../api/errors';
 import { isRefusal } from '../../client/transport';
+import type { AppliedChange } from '../../deploy/writes/apply';
+import type { Conflict } from '../../deploy/writes/conflicts';
 import type { ClusterView } from '../../stack/checks';
 import { namesByID } from '../../stack/compare/compare-stack';
-import type { AppliedChange } from '../../trials/run/prepared/apply';
 import { specChanges } from '../../trials/run/prepared/changes';
-import type { Conflict } from '../../trials/run/prepared/conflicts';
 import type { Step } from '../../trials/run/prepared/prepare';
 import { engineWords } from '../../views/model/forms/plain-words';
 import { t } from '../../views/model/l10n';

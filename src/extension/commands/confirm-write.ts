@@ -1,17 +1,14 @@
 // The way of every change that a user makes: it is prepared once, forecast, confirmed, and then sent as it was shown.
 import * as vscode from 'vscode';
 import type { EngineClient } from '../../client/engine-client';
-import type { OutdatedPlan } from '../../deploy/recording';
-import { isOutdatedPlan } from '../../deploy/recording';
-import type { JudgedPlan } from '../../trials/plan/plan';
-import type { AppliedChange, SentStep } from '../../trials/run/prepared/apply';
-import { applyChange } from '../../trials/run/prepared/apply';
-import type { Conflict } from '../../trials/run/prepared/conflicts';
-import { conflictsOf, haveSpecsChanged } from '../../trials/run/prepared/conflicts';
-import { followVersions } from '../../trials/run/prepared/follow-versions';
+import type { AppliedChange, SentStep } from '../../deploy/writes/apply';
+import { applyChange } from '../../deploy/writes/apply';
+import type { Conflict } from '../../deploy/writes/conflicts';
+import { conflictsOf, haveSpecsChanged } from '../../deploy/writes/conflicts';
+import { followVersions } from '../../deploy/writes/follow-versions';
+import { revertSteps } from '../../deploy/writes/revert';
 import type { Write } from '../../trials/run/prepared/prepare';
 import { prepareChange } from '../../trials/run/prepared/prepare';
-import { revertSteps } from '../../trials/run/prepared/revert';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { canUndo } from '../timeline/undo';
@@ -22,6 +19,7 @@ import { showChangePage } from './change-page';
 import { conflictLines, knownObjects, throwUnlessComplete } from './change-texts';
 import type { Forecasted, Prepare, Proposal } from './forecast-change';
 import { forecastChange, requestsProposal } from './forecast-change';
+import type { ForecastFacts } from './forecast-text';
 import { forecastText, isDangerous } from './forecast-text';
 
 export interface Confirmation {
@@ -41,8 +39,6 @@ export interface Confirmation {
 export interface Intent<T, R> extends Confirmation {
   /** Computes the change. It runs again only if the user wants a new forecast after a conflict. */
   readonly prepare: Prepare<T>;
-  /** Runs if the swarm shows, before the first write to a service, that a release needs another plan. */
-  readonly onOutdated?: (error: OutdatedPlan) => unknown;
   /** Runs after the sending, also if that stopped halfway. After *Show Details*, the command has returned by then. */
   readonly done: (applied: AppliedChange<T>) => R | Promise<R>;
 }
@@ -99,41 +95,23 @@ class ChangeRun<T, R> {
   }
 
   async #confirm(swarm: string, { proposal, cluster, changes, forecast }: Forecasted<T>): Promise<R | undefined> {
-    const { question, deletesData } = this.intent;
-    const warning = this.#warningOf(proposal);
-    const facts = { swarm, changes, forecast, warning, deletesData, notes: proposal.notes };
-    const details = t('Show Details');
-    // Enter presses the first button.
-    const buttons = this.intent.risk || isDangerous(facts) ? [details, this.#button] : [this.#button, details];
-    const detail = forecastText(facts);
-    const chosen = await vscode.window.showWarningMessage(question, { modal: true, detail }, ...buttons);
-    const plan = typeof forecast === 'string' ? undefined : forecast;
-    if (chosen === this.#button) return this.#send(proposal, plan);
+    const { deletesData } = this.intent;
+    const facts = { swarm, changes, forecast, warning: this.#warningOf(proposal), deletesData, notes: proposal.notes };
 
-    if (chosen === details)
-      showChangePage(this.app, this.intent, facts, async () => {
-        // A page may stay open for hours, and its forecast also rests on the specs that the change doesn't touch.
-        const isOutdated = cluster && (await haveSpecsChanged(this.client, cluster));
-        return isOutdated ? this.resume(proposal) : this.#send(proposal, plan);
-      });
-    return undefined;
+    const isConfirmed = await confirmForecast(this.app, this.intent, facts, async () => {
+      // A page may stay open for hours, and its forecast also rests on the specs that the change doesn't touch.
+      const isOutdated = cluster && (await haveSpecsChanged(this.client, cluster));
+      return isOutdated ? this.resume(proposal) : this.#send(proposal);
+    });
+    return isConfirmed ? this.#send(proposal) : undefined;
   }
 
-  #send(proposal: Proposal<T>, plan?: JudgedPlan): Promise<R | undefined> {
-    return reportingConnections(this.app, (changed) => this.#apply(proposal, plan, changed));
+  #send(proposal: Proposal<T>): Promise<R | undefined> {
+    return reportingConnections(this.app, (changed) => this.#apply(proposal, changed));
   }
 
-  async #apply({ change, send }: Proposal<T>, plan: JudgedPlan | undefined, changed: string[]): Promise<R | undefined> {
-    let applied: AppliedChange<T>;
-    try {
-      applied = await (send?.(plan) ?? applyChange(this.client, change, { pause }));
-    } catch (error) {
-      if (!isOutdatedPlan(error)) throw error;
-
-      this.intent.onOutdated?.(error);
-      return this.#prepareAgain([describeOutdated(error)]);
-    }
-
+  async #apply({ change, send }: Proposal<T>, changed: string[]): Promise<R | undefined> {
+    const applied = await (send?.() ?? applyChange(this.client, change, { pause }));
     const { sent, failed, conflicts } = applied;
     if (conflicts.length > 0 && sent.length + failed.length === 0) return this.#offerAgain(conflicts);
 
@@ -142,23 +120,36 @@ class ChangeRun<T, R> {
     return this.intent.done(applied);
   }
 
-  #offerAgain(conflicts: readonly Conflict[]): Promise<R | undefined> {
-    return this.#prepareAgain(conflictLines(conflicts, knownObjects(this.app)));
-  }
-
-  async #prepareAgain(reasons: readonly string[]): Promise<R | undefined> {
+  async #offerAgain(conflicts: readonly Conflict[]): Promise<R | undefined> {
+    const reasons = conflictLines(conflicts, knownObjects(this.app));
     return (await wantsNewForecast(this.app, reasons)) ? this.start(this.intent.prepare) : undefined;
   }
 }
 
-const describeOutdated = ({ changedSecret }: OutdatedPlan): string =>
-  changedSecret === undefined
-    ? t('Another run has begun a release of this stack.')
-    : t('The secret {0} has other contents than its file, so it needs a new version.', changedSecret);
+/** Asks about a change to a real swarm. If the user goes to its page instead, the button there calls `applyLater`. */
+export async function confirmForecast(
+  app: App,
+  confirmation: Confirmation,
+  facts: ForecastFacts,
+  applyLater: () => Promise<unknown>,
+): Promise<boolean> {
+  const { question, button = t('Continue'), risk } = confirmation;
+  const details = t('Show Details');
+  // Enter presses the first button.
+  const buttons = risk || isDangerous(facts) ? [details, button] : [button, details];
+  const options = { modal: true, detail: forecastText(facts) };
+
+  const chosen = await vscode.window.showWarningMessage(question, options, ...buttons);
+  if (chosen === details) showChangePage(app, confirmation, facts, applyLater);
+  return chosen === button;
+}
+
+export const tellNothingToSend = (): void =>
+  void notify('information', t('Nothing was sent, because the swarm already has the requested state.'));
 
 function unlessEmpty<T>(proposal: Proposal<T> | undefined): Proposal<T> | undefined {
   if (proposal?.change.steps.length !== 0) return proposal;
-  void notify('information', t('Nothing was sent, because the swarm already has the requested state.'));
+  tellNothingToSend();
   return undefined;
 }
 

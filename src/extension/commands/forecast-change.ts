@@ -4,12 +4,12 @@ import * as vscode from 'vscode';
 import { profileFor } from '../../api';
 import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
+import type { AppliedChange } from '../../deploy/writes/apply';
 import type { RegistryAnswers } from '../../stack/change/registry';
 import type { ClusterView } from '../../stack/checks';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import type { TrialSettings } from '../../trials/plan/inputs';
 import type { JudgedPlan } from '../../trials/plan/plan';
-import type { AppliedChange } from '../../trials/run/prepared/apply';
 import type { Change } from '../../trials/run/prepared/changes';
 import { changesOf } from '../../trials/run/prepared/changes';
 import type { PreparedChange } from '../../trials/run/prepared/prepare';
@@ -36,8 +36,8 @@ export interface Proposal<T> {
   readonly changes: (cluster: ClusterView) => readonly Change[];
   /** Tries the change on a copy. A text in its place says why the change can have no forecast. */
   readonly forecast: ((copy: CopyOptions) => Promise<JudgedPlan>) | string;
-  /** Sends the change with its own progress. It gets the forecast that the user has confirmed, if there is one. */
-  readonly send?: (forecast: JudgedPlan | undefined) => Promise<AppliedChange<T>>;
+  /** Sends the change with its own progress. */
+  readonly send?: () => Promise<AppliedChange<T>>;
   /** A warning that depends on the prepared steps. It replaces that of the confirmation. */
   readonly warning?: string;
   /** Lines that name the change's files. */
@@ -65,15 +65,25 @@ export function requestsProposal<T>(change: PreparedChange<T>, registry?: Regist
   };
 }
 
+/** The editor keeps a notification for a moment, so without a delay, that of a quick forecast would stand beside its dialog. */
+export const forecastProgress = ({ real = '' }: App) => ({
+  title: t('Testing the change on a copy of {0} (Cancel continues without this forecast)', real),
+  cancellable: true,
+  delay: 500,
+});
+
+/** Returns the reason in place of a forecast if the trial fails, or as soon as the user cancels it. */
+export function forecastOrReason(tryOnCopy: () => Promise<JudgedPlan | string>, signal: AbortSignal) {
+  const reason = t('you cancelled the test of this change.');
+  if (signal.aborted) return Promise.resolve(reason);
+
+  const skipped = new Promise<string>((resolve) => signal.addEventListener('abort', () => resolve(reason)));
+  return Promise.race([skipped, tryOnCopy().catch(messageOf)]);
+}
+
 /** If the trial fails or the user doesn't wait for it, the result has the reason in place of a forecast. */
 export function forecastChange<T>(app: App, client: EngineClient, prepare: Prepare<T>) {
-  const title = t('Testing the change on a copy of {0} (Cancel continues without this forecast)', app.real ?? '');
-  // The editor keeps a notification for a moment, so that of a quick forecast would stand beside its dialog.
-  const options = { title, cancellable: true, delay: 500 };
-  return notifyProgress(options, async (progress, signal): Promise<Forecasted<T> | undefined> => {
-    const skipped = new Promise<string>((resolve) =>
-      signal.addEventListener('abort', () => resolve(t('you cancelled the test of this change.'))),
-    );
+  return notifyProgress(forecastProgress(app), async (progress, signal): Promise<Forecasted<T> | undefined> => {
     trials.prepare();
     const proposal = await prepare(signal);
     if (!proposal) return undefined;
@@ -90,7 +100,7 @@ export function forecastChange<T>(app: App, client: EngineClient, prepare: Prepa
       cluster = read;
       return proposal.forecast({ cluster, profile: profileFor(read.engine), signal, onWait: reportWaitIn(progress) });
     };
-    const forecast = await Promise.race([skipped, tryOnCopy().catch(messageOf)]);
+    const forecast = await forecastOrReason(tryOnCopy, signal);
     return { proposal, cluster, forecast, changes: proposal.changes(cluster ?? knownObjects(app)) };
   });
 }

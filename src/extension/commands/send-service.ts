@@ -1,10 +1,10 @@
 import type { Service, ServiceSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
+import { followVersions } from '../../deploy/writes/follow-versions';
 import type { RegistryAnswers } from '../../stack/change/registry';
 import { resolveImages, withRegistryAnswer } from '../../stack/change/registry';
 import { digestWarning, pinImage } from '../../stack/deploy/image';
 import { isSameValue, repeatEdit } from '../../trials/run/prepared/edits';
-import { followVersions } from '../../trials/run/prepared/follow-versions';
 import type { Write } from '../../trials/run/prepared/prepare';
 import { prepareChange } from '../../trials/run/prepared/prepare';
 import { networkRequest } from '../../views/model/forms/spec';

@@ -1,5 +1,5 @@
 // Breaks and repairs an example's connection. The state is read from the swarm, so the way back survives a reload.
-import { followVersions } from '../../trials/run/prepared/follow-versions';
+import { followVersions } from '../../deploy/writes/follow-versions';
 import { sendSteps } from '../../views/connections/send-steps';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';

@@ -121,7 +121,7 @@ vi.mock('vscode', () => {
 });
 
 vi.mock('../thread/trials', () => import('../thread/trials.web'));
-vi.mock('./real/model/await-release', () => ({ awaitRelease: async () => ({ outcome: 'well', findings: [] }) }));
+vi.mock('./real/model/await-release', () => ({ awaitRelease: async () => ({ status: 0, findings: [] }) }));
 vi.mock('../../client/node/user-logins', () => ({ userLogins: () => async () => undefined }));
 
 const { deploy } = await import('./deploy');

@@ -5,13 +5,11 @@ import type { LoadedStack, StackHost } from '../../stack';
 import { beforeDeploy } from '../../stack';
 import { imagesOf } from '../../stack/change/registry';
 import { findDefaultedValues } from '../../stack/change/unset-uses';
-import type { DeployedService } from '../../stack/deploy/deploy';
 import { unsetVariables } from '../../trials/plan/unset-variables';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { loginsFor } from '../cluster/logins';
-import { resumeChange, runChange, wantsNewForecast } from '../commands/confirm-write';
-import type { Proposal } from '../commands/forecast-change';
+import { runChange, wantsNewForecast } from '../commands/confirm-write';
 import type { StackDocuments } from '../stack-files/documents';
 import type { Variables } from '../stack-files/variables';
 import { currentSwarm } from '../stack-files/variables';
@@ -19,9 +17,9 @@ import type { StackCall } from './call';
 import { chooseStack } from './choose-stack';
 import { settleVariables } from './choose-variables';
 import type { Deployment, DeployResult } from './deployment';
-import { deploymentClient, deploymentIntent, prepareSimulated } from './deployment';
+import { deploymentClient, prepareSimulated, simulatedIntent } from './deployment';
 import { baseName, loadDeployable, throwRefusal, usesVariables } from './files';
-import { deployForProgram } from './real/deploy';
+import { deployForProgram, deployForUser } from './real/deploy';
 import { connectionOf, readSettings } from './real/settings';
 import { snapshotStack } from './restore';
 import { deployUnasked, servicesOfStack } from './send-deployment';
@@ -90,25 +88,24 @@ export async function deploy(
     onReady: ready,
   };
   if (call.isProgram) return deployWithoutQuestion(app, deployment, call.wait);
-  return runChange(app, client, deploymentIntent(app, deployment));
+  return app.real === undefined
+    ? runChange(app, client, simulatedIntent(app, deployment))
+    : deployForUser(app, deployment);
 }
 
 async function deployWithoutQuestion(app: App, deployment: Deployment, waits = false): Promise<DeployResult> {
   const { client, stack } = deployment;
-  const toResult = (services: readonly DeployedService[]) => ({ stack, services: services.map(({ name }) => name) });
   await deployment.onSent();
+  if (app.real !== undefined) return deployForProgram(app, deployment, waits);
 
-  if (app.real === undefined) {
-    const change = await prepareSimulated(deployment, await servicesOfStack(client, stack));
-    return toResult(await deployUnasked(app, client, change, waits));
-  }
-
-  return toResult(await deployForProgram(app, deployment, waits));
+  const change = await prepareSimulated(deployment, await servicesOfStack(client, stack));
+  return { stack, services: (await deployUnasked(app, client, change, waits)).map(({ name }) => name) };
 }
 
 export interface PlannedDeployment {
   readonly deployment: Deployment;
-  readonly proposal: Proposal<DeployedService[]>;
+  /** Goes on with what the plan has shown. */
+  readonly resume: () => Promise<DeployResult | undefined>;
   /** Returns a sentence for each file or variable that has changed since the plan. */
   readonly changedFiles: () => Promise<readonly string[]>;
 }
@@ -117,7 +114,7 @@ export interface PlannedDeployment {
 export async function deployPlanned(
   app: App,
   documents: StackDocuments,
-  { deployment, proposal, changedFiles }: PlannedDeployment,
+  { deployment, resume, changedFiles }: PlannedDeployment,
 ): Promise<DeployResult | undefined> {
   const { client, file, stack, prune } = deployment;
   for (const part of deployment.files) await save(part);
@@ -129,7 +126,7 @@ export async function deployPlanned(
     return undefined;
 
   const changed = await changedFiles();
-  if (changed.length === 0) return resumeChange(app, client, deploymentIntent(app, deployment), proposal);
+  if (changed.length === 0) return resume();
   if (!(await wantsNewForecast(app, changed))) return undefined;
   return deploy(app, documents, { file, stack, prune, isProgram: false });
 }

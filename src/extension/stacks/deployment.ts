@@ -1,18 +1,14 @@
-// Prepares, forecasts and sends a user's deployment, for *Deploy* and for a plan's page.
+// Plans a user's deployment, and prepares one for the simulation, for *Deploy* and for a plan's page.
 
 import * as vscode from 'vscode';
 import type { Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
+import { prepareDeployment } from '../../deploy/writes/deployment';
 import type { LoadedStack, StackHost } from '../../stack';
 import { shortName } from '../../stack';
 import type { RegistryAnswers } from '../../stack/change/registry';
-import { imagesOf, resolveImages } from '../../stack/change/registry';
 import type { DeployedService } from '../../stack/deploy/deploy';
 import type { SwarmSettings } from '../../stack/project/types';
-import type { JudgedPlan } from '../../trials/plan/plan';
-import { deploymentChanges } from '../../trials/run/prepared/changes';
-import { prepareDeployment } from '../../trials/run/prepared/deployment';
-import type { PreparedChange } from '../../trials/run/prepared/prepare';
 import { t } from '../../views/model/l10n';
 import { editorInputs, sourceOf } from '../analysis/inputs';
 import type { App } from '../app';
@@ -21,13 +17,8 @@ import { isComplete, throwUnlessSent } from '../commands/change-texts';
 import type { Intent } from '../commands/confirm-write';
 import type { CopyOptions, Proposal } from '../commands/forecast-change';
 import type { Variables } from '../stack-files/variables';
-import { trials } from '../thread/trials';
 import type { ChosenStack } from './choose-stack';
-import { baseName, usesVariables } from './files';
-import { prepareRelease, startDeployment } from './real/deploy';
-import type { NextRelease } from './real/release';
-import { describeHalfWay, makeNextRelease, planNextRelease } from './real/release';
-import { describeSettings } from './real/settings';
+import { baseName } from './files';
 import { deployWithProgress, servicesOfStack } from './send-deployment';
 
 export interface DeployResult {
@@ -67,18 +58,13 @@ export function deploymentClient(
   return app.real ? client : userFilesFor(app, [vscode.Uri.joinPath(files[0], '..').fsPath]).withFiles(client);
 }
 
-/** Returns the plan that both the dialog and the page present. On the connected real swarm, it is that of a release. */
-export function planDeployment(
-  stack: StackInputs,
-  registry: RegistryAnswers | undefined,
-  copy: CopyOptions,
-  next?: NextRelease,
-): Promise<JudgedPlan> {
+/** Returns the inputs of the plan that both the dialog and the page present. */
+export function planInputs(stack: StackInputs, registry: RegistryAnswers | undefined, copy: CopyOptions) {
   const { file, variables, read, prune, settings } = stack;
   // A deployment sends the files as they are, also their placeholders.
   const evidence = { level: 'stated', source: 'argument', isVerbatim: true } as const;
 
-  const inputs = {
+  return {
     ...editorInputs([{ ...sourceOf(stack, variables), evidence }], file),
     ...copy,
     read,
@@ -89,7 +75,6 @@ export function planDeployment(
     withRegistryAuth: true,
     translations: vscode.l10n.bundle,
   };
-  return next ? planNextRelease(inputs, next, settings.url ?? []) : trials.run('planForPage', inputs);
 }
 
 /** The simulation deploys as Docker does, and needs no release, because it can go back in time. */
@@ -99,63 +84,25 @@ export function prepareSimulated(deployment: Deployment, running: readonly Servi
   return prepareDeployment(client, { config, stack, read, prune, registryAuth, createsFolders, running });
 }
 
-/** Only a real swarm has `next`. */
-export async function proposeDeployment(
+/** The simulation asks no question, so it needs no forecast. */
+export async function proposeSimulated(
   app: App,
   deployment: Deployment,
   running: readonly Service[],
-  registry: RegistryAnswers | undefined,
-  next: NextRelease | undefined,
 ): Promise<Proposal<DeployedService[]>> {
-  const { files, stack, loaded, variables, settings } = deployment;
-  const { config } = next?.release.loaded ?? loaded;
-  const propose = (change: PreparedChange<DeployedService[]>): Proposal<DeployedService[]> => ({
-    change,
-    changes: (cluster) => deploymentChanges(change.steps, { ...cluster, services: running }, config, stack),
-    forecast: (copy) => planDeployment(deployment, registry, copy, next),
-    notes: [
-      t('Files: {0}', files.map(shownPath).join(', ')),
-      ...(usesVariables(loaded) ? [variables.title] : []),
-      ...describeSettings(settings),
-    ],
-  });
-
-  if (!next) {
-    const change = await prepareSimulated(deployment, running);
-    return { ...propose(change), send: () => deployWithProgress(app, deployment, change) };
-  }
-
-  const change = await prepareRelease(deployment, next);
-  const warning = describeHalfWay(next.release.history);
-  return {
-    ...propose(change),
-    ...(warning && { warning }),
-    send: (plan) => startDeployment(app, deployment, change, plan),
-  };
+  const change = await prepareSimulated(deployment, running);
+  return { change, changes: () => [], forecast: '', send: () => deployWithProgress(app, deployment, change) };
 }
 
-const shownPath = (file: vscode.Uri): string =>
-  vscode.workspace.workspaceFolders ? vscode.workspace.asRelativePath(file) : file.fsPath;
-
-export function deploymentIntent(app: App, deployment: Deployment): Intent<DeployedService[], DeployResult> {
-  const { client, stack, loaded, registryAuth } = deployment;
-  const isReal = app.real !== undefined;
-  const refusedSecrets = new Set<string>();
-
+export function simulatedIntent(app: App, deployment: Deployment): Intent<DeployedService[], DeployResult> {
+  const { client, stack } = deployment;
   return {
     question: t('Deploy the stack {0}?', stack),
-    button: t('Deploy'),
-    async prepare(signal) {
-      const registry = isReal ? await resolveImages(client, imagesOf(loaded.config), registryAuth, signal) : undefined;
+    async prepare() {
       const running = await servicesOfStack(client, stack);
       const prune = deployment.prune ?? (await askPrune(deployment, running));
-      if (prune === undefined) return undefined;
-
-      const decided = { ...deployment, prune };
-      const next = registry && (await makeNextRelease(decided, registry, refusedSecrets));
-      return proposeDeployment(app, decided, running, registry, next);
+      return prune === undefined ? undefined : proposeSimulated(app, { ...deployment, prune }, running);
     },
-    onOutdated: ({ changedSecret }) => changedSecret !== undefined && refusedSecrets.add(changedSecret),
     done(applied) {
       throwUnlessSent(app, applied);
       return { stack, services: isComplete(applied) ? applied.result.map(({ name }) => name) : [] };
@@ -164,7 +111,7 @@ export function deploymentIntent(app: App, deployment: Deployment): Intent<Deplo
 }
 
 /** Asks whether to remove the services that the file no longer has. Returns undefined if the user cancels. */
-async function askPrune({ file, stack, loaded }: StackInputs, running: readonly Service[]) {
+export async function askPrune({ file, stack, loaded }: StackInputs, running: readonly Service[]) {
   const isObsolete = (name: string) => !Object.hasOwn(loaded.config.services, shortName(stack, name));
   const obsolete = running.map(({ Spec }) => Spec.Name).filter(isObsolete);
   if (obsolete.length === 0) return false;

@@ -2,6 +2,7 @@ import { memoize } from 'es-toolkit/function';
 import * as vscode from 'vscode';
 import { defaultedValue } from '../../rules/variables/defaulted-value';
 import { beforeDeploy, stackLabel } from '../../stack';
+import type { RegistryAnswers } from '../../stack/change/registry';
 import { imagesOf, resolveImages } from '../../stack/change/registry';
 import { findDefaultedValues } from '../../stack/change/unset-uses';
 import type { JudgedPlan } from '../../trials/plan/plan';
@@ -14,6 +15,7 @@ import { openAroundFile } from '../analysis/open';
 import type { App } from '../app';
 import { loginsFor } from '../cluster/logins';
 import { linkTo, linkToLine, mapOfPlan, offerChange, openPlanPanel, presentTime } from '../commands/change-page';
+import { resumeChange } from '../commands/confirm-write';
 import type { CopyOptions } from '../commands/forecast-change';
 import type { StackDocuments } from '../stack-files/documents';
 import type { SwarmIdentity } from '../stack-files/variables';
@@ -27,13 +29,13 @@ import { chooseVariables } from './choose-variables';
 import type { PlannedDeployment } from './deploy';
 import { deployPlanned } from './deploy';
 import type { Deployment, StackInputs } from './deployment';
-import { deploymentClient, planDeployment, proposeDeployment } from './deployment';
+import { deploymentClient, planInputs, proposeSimulated, simulatedIntent } from './deployment';
 import { baseName, fileBeside, loadDeployable, loadFile, usesVariables } from './files';
 import type { PlanLayout } from './model/plan-layout';
 import { planPage } from './model/plan-page';
 import { planCluster } from './plan-cluster';
 import { PlanInputs } from './plan-inputs';
-import { makeNextRelease } from './real/release';
+import { planRelease } from './real/deploy';
 import { connectionOf, readSettings } from './real/settings';
 import { reportWaitIn } from './trial-progress';
 
@@ -134,7 +136,8 @@ export class StackPlans implements vscode.Disposable {
     if (base !== undefined) return this.#compare(files, base, watcher);
 
     const copy = { cluster, state, profile, ...watcher };
-    if (name !== undefined) return { plan: await planDeployment(files, await ask?.(loaded.config), copy) };
+    const planFiles = (registry?: RegistryAnswers) => trials.run('planForPage', planInputs(files, registry, copy));
+    if (name !== undefined) return { plan: await planFiles(await ask?.(loaded.config)) };
 
     const client = deploymentClient(app, files);
     const images = imagesOf(loaded.config);
@@ -148,17 +151,25 @@ export class StackPlans implements vscode.Disposable {
 
     const onSent = () => this.documents.names.remember(files, stack, swarm);
     const deployment: Deployment = { ...files, client, registryAuth, onSent };
-    const registry = app.real === undefined ? undefined : await resolveImages(client, images, registryAuth, signal);
-    // Files that make no release still get a plan, and its *Deploy* then says why.
-    const next = registry && (await makeNextRelease(deployment, registry).catch(() => undefined));
-    const plan = await planDeployment(files, registry, copy, next);
-    const isRefused = beforeDeploy(loaded).refusal !== undefined || (registry !== undefined && !next);
-    if (!deploys || signal.aborted || isRefused) return { plan };
+    const offer = (plan: JudgedPlan, resume: PlannedDeployment['resume'] | undefined): Planned => {
+      const isOffered = resume && deploys && !signal.aborted && beforeDeploy(loaded).refusal === undefined;
+      return isOffered
+        ? { plan, prepared: { deployment, resume, changedFiles: () => inputs.changedFiles() } }
+        : { plan };
+    };
 
+    if (app.real !== undefined) {
+      const registry = await resolveImages(client, images, registryAuth, signal);
+      // Files that make no release still get a plan, and its *Deploy* then says why.
+      const next = await planRelease(app, deployment, registry, copy).catch(() => undefined);
+      return offer(next?.plan ?? (await planFiles(registry)), next?.resume);
+    }
+
+    const plan = await planFiles();
     const running = (cluster.services ?? []).filter(({ Spec }) => Spec.Labels?.[stackLabel] === stack);
     // The plan shows the refusal for which a deployment can't be prepared.
-    const proposal = await proposeDeployment(app, deployment, running, registry, next).catch(() => undefined);
-    return { plan, prepared: proposal && { deployment, proposal, changedFiles: () => inputs.changedFiles() } };
+    const proposal = await proposeSimulated(app, deployment, running).catch(() => undefined);
+    return offer(plan, proposal && (() => resumeChange(app, client, simulatedIntent(app, deployment), proposal)));
   }
 
   async #compare(files: StackInputs, base: string, { signal, onWait }: Watcher): Promise<Planned> {

@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 import type { EngineClient } from '../../client/engine-client';
+import type { SentStep } from '../../deploy/writes/apply';
+import { applyChange } from '../../deploy/writes/apply';
 import { removeStack } from '../../stack';
-import type { SentStep } from '../../trials/run/prepared/apply';
-import { applyChange } from '../../trials/run/prepared/apply';
 import type { Step, Write } from '../../trials/run/prepared/prepare';
 import { prepareChange, removesRecord } from '../../trials/run/prepared/prepare';
 import { t } from '../../views/model/l10n';

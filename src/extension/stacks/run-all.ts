@@ -3,6 +3,7 @@
 import * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
+import { prepareDeployment } from '../../deploy/writes/deployment';
 import { shortList } from '../../observation/swarm-problem';
 import { combinedConfig } from '../../stack/project/together';
 import type { CompletedStack } from '../../trials/analysis/analysis';
@@ -10,7 +11,6 @@ import { completeProject } from '../../trials/analysis/complete';
 import { withExpandedPaths } from '../../trials/complete/fitting/path-templates';
 import { missingPrerequisites } from '../../trials/complete/fitting/prerequisites';
 import type { UnreadStack } from '../../trials/complete/repository/complete-stacks';
-import { prepareDeployment } from '../../trials/run/prepared/deployment';
 import { t } from '../../views/model/l10n';
 import { editorInputs, sourcesOf } from '../analysis/inputs';
 import { requestFor, withoutDescribedSwarm } from '../analysis/model/request';

@@ -3,12 +3,14 @@
 import type * as vscode from 'vscode';
 import type { Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
+import { describeDeployed } from '../../deploy/words';
+import type { AppliedChange } from '../../deploy/writes/apply';
+import { applyChange, describeStep } from '../../deploy/writes/apply';
 import { stackLabel } from '../../stack';
 import type { DeployedService } from '../../stack/deploy/deploy';
 import { daemonText, StackError } from '../../stack/deploy/errors';
-import type { AppliedChange } from '../../trials/run/prepared/apply';
-import { applyChange, describeStep } from '../../trials/run/prepared/apply';
 import type { PreparedChange, Step } from '../../trials/run/prepared/prepare';
+import { editorText } from '../../views/model/editor-text';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { isCancelled, isComplete, stoppedText, throwUnlessComplete } from '../commands/change-texts';
@@ -34,11 +36,6 @@ export function stepReporter({ log }: App, progress?: Progress) {
   };
 }
 
-export const deployedText = (stack: string, serviceCount: number): string =>
-  serviceCount === 1
-    ? t('The stack {0} is deployed: its service is ready.', stack)
-    : t('The stack {0} is deployed: {1} services are ready.', stack, serviceCount);
-
 async function send(app: App, client: EngineClient, change: StackChange, progress?: Progress, signal?: AbortSignal) {
   const onStep = stepReporter(app, progress);
   const applied = await applyChange(client, change, { stopsAtRefusal: true, pause, signal, onStep });
@@ -63,7 +60,7 @@ export async function deployWithProgress(
   await onSent();
   if (isComplete(applied)) {
     const ids = applied.result.map(({ id }) => id);
-    showProgress(app, ids, title, { done: deployedText(stack, ids.length), ready: onReady });
+    showProgress(app, ids, title, { done: editorText(describeDeployed(stack, ids.length)), ready: onReady });
   } else {
     const text = `${t('The deployment of {0} was stopped.', stack)} ${stoppedText(app, applied)}`;
     app.log.warn(text);

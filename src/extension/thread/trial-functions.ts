@@ -1,3 +1,7 @@
+import type { History } from '../../deploy/history';
+import { unpackHistory } from '../../deploy/history';
+import { listReleases } from '../../deploy/list-releases';
+import { planRollback } from '../../deploy/plan-rollback';
 import { openProject } from '../../stack/project/open';
 import { forecastRequests } from '../../trials/analysis/on-copy';
 import { silenceConnections } from '../../trials/analysis/project-silences';
@@ -24,7 +28,7 @@ import { restoreFromHead } from '../preview/model/restore';
 import { tryPreview } from '../preview/model/try-preview';
 import { layOutPlan } from '../stacks/model/plan-layout';
 import { awaitRelease } from '../stacks/real/model/await-release';
-import { listReleasesOfStack, planRelease, planReleaseRollback, unpackHistory } from '../stacks/real/model/releases';
+import { planRelease } from '../stacks/real/model/plan-release';
 
 /** The functions that the worker thread for plans and forecasts can run, by name. */
 export const trialFunctions = {
@@ -36,13 +40,13 @@ export const trialFunctions = {
   fullReport,
   layOutPlan,
   listBases,
-  listReleasesOfStack,
+  listReleases: async (history: History) => listReleases(history, false),
   locateBase,
   openProject,
   planAgainstCommit,
   planForPage,
   planRelease,
-  planReleaseRollback,
+  planRollback,
   probeCopy,
   recordImages,
   rehearse,

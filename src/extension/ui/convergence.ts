@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import type { Service } from '../../api';
 import { EngineApiError, isRefusal } from '../../client/transport';
-import type { SentStep } from '../../trials/run/prepared/apply';
+import type { SentStep } from '../../deploy/writes/apply';
 import { isSameValue } from '../../trials/run/prepared/edits';
 import type { Followed, FollowResult } from '../../views/model/follow';
 import { followServices } from '../../views/model/follow';

@@ -1,7 +1,7 @@
 // Ends a command that has changed the swarm. The text comes from a look at the swarm, and not from the request.
 import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
-import type { SentStep } from '../../trials/run/prepared/apply';
+import type { SentStep } from '../../deploy/writes/apply';
 import { isSameValue, repeatEdit } from '../../trials/run/prepared/edits';
 import { readObject } from '../../trials/run/prepared/objects';
 import { t } from '../../views/model/l10n';

@@ -1,10 +1,13 @@
 // `swarmscope deploy`: reads the command line, opens the swarm, and deploys or rolls back until a signal comes.
 import os from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { OwnRecord } from '../../deploy/recording';
-import type { RollbackTarget } from '../../deploy/rollback';
+import { deploy as deployStacks } from '../../deploy/deploy';
+import { rollBack } from '../../deploy/roll-back';
+import { defaultTimeout, statusOf } from '../../deploy/run';
+import type { RollbackTarget } from '../../deploy/way-back';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import type { SwarmSettings } from '../../stack/project/types';
+import type { ReleaseRecord } from '../../stack/releases/record';
 import { idleAcceptances } from '../../trials/judge/acceptance';
 import { parseDurationOption } from '../arguments';
 import { parseSiteUrl } from '../doctor-sites';
@@ -16,12 +19,12 @@ import { readCommandLine } from '../options/read';
 import { withWritableSwarm } from '../real-swarm';
 import { handleStopSignals } from '../signals';
 import { catchFailure, printError, UsageError } from '../usage';
-import { deployStacks } from './deploy-stacks';
-import { loadStacks } from './plan';
+import { sumUp } from './endings';
+import { loadStacks, makeDeployRequest } from './plan';
 import { readStatedRequest, readStatedStack, refuseEmptyArguments } from './request';
-import { rollBack } from './rollback';
 import type { Run, Values } from './run';
-import { clearProgress, rollbackCommand } from './run';
+import { clearProgress, rollbackCommand, tell } from './run';
+import { makeSurface } from './surface';
 
 export async function deploy(args: readonly string[]): Promise<number> {
   const { values, positionals } = readCommandLine('deploy', args);
@@ -34,16 +37,27 @@ export async function deploy(args: readonly string[]): Promise<number> {
     if (to === undefined) {
       const request = await readStatedRequest(values, positionals);
       const loaded = await loadStacks(request, values);
-      return await withRun(values, request.settings, (run) => deployStacks(run, loaded));
+      return await withRun(values, request.settings, async (run) => {
+        const own = await makeDeployRequest(run, loaded);
+        return sumUp(run, [...own.stacks.keys()], await deployStacks(own, makeSurface(run, own.stacks.size)));
+      });
     }
 
     const { stack, settings } = await readStatedStack(values, positionals);
     // A rollback sends the logins if the releases have, so only the option itself overrides that.
     const own = { ...settings, 'with-registry-auth': settings['with-registry-auth'] || undefined };
-    const isAgreed = values.yes === true;
-    return withRun(values, own, (run) => rollBack(run, { stack, to, gate: run.gate, urls: run.urls, isAgreed }));
+    return withRun(values, own, async (run) => {
+      const ending = await rollBack({ ...run.settings, stack, to }, makeSurface(run));
+      if (ending.reason && !ending.target) tell(describeOtherTargets(to));
+      return statusOf([ending]);
+    });
   }, describeError);
 }
+
+const describeOtherTargets = (to: RollbackTarget): string =>
+  to === 'automatic'
+    ? 'To take it back anyway, add --to previous.'
+    : 'To choose a release, run swarmscope history, and pass its number with --to.';
 
 const releaseNumber = /^[1-9]\d{0,8}$/;
 
@@ -51,26 +65,31 @@ const releaseNumber = /^[1-9]\d{0,8}$/;
 function readTarget({ rollback, to, yes }: Values): RollbackTarget | undefined {
   if (!rollback && to !== undefined) throw new UsageError('--to needs --rollback');
   if (!rollback) return undefined;
-  if (to === undefined) return yes ? 'before-failure' : 'previous';
+  if (to === undefined) return yes ? 'automatic' : 'previous';
   if (to === 'previous') return to;
   if (!releaseNumber.test(to)) throw new UsageError(`--to must be the number of a release, or previous, not '${to}'`);
-  return Number(to);
+  return { number: Number(to) };
 }
 
 function withRun(given: Values, { context, ...settings }: SwarmSettings, act: (run: Run) => Promise<number>) {
   const stated = Object.entries({ ...settings, context: given.host === undefined ? context : undefined });
   const values: Values = { ...Object.fromEntries(stated.filter(([, value]) => value !== undefined)), ...given };
-  const limits = {
-    timeout: parseDurationOption(values.timeout, '--timeout') ?? 10 * 60_000,
+  const gate = readGate(values);
+  const own = {
+    gate,
+    consent: values.yes ? 'given' : 'ask',
+    timeout: parseDurationOption(values.timeout, '--timeout') ?? defaultTimeout,
     minUptime: parseDurationOption(values['min-uptime'], '--min-uptime'),
     gracePeriod: parseDurationOption(values['grace-period'], '--grace-period'),
-  };
-  const urls = [...new Set(values.url)].map(parseSiteUrl);
-  const options = { values, limits, urls, gate: readGate(values), ignored: readIgnoredCodes(values.ignore) };
+    urls: [...new Set(values.url)].map(parseSiteUrl),
+    detaches: values.detach,
+    withRegistryAuth: values['with-registry-auth'],
+  } as const;
+  const options = { values, gate, settings: own, ignored: readIgnoredCodes(values.ignore), judgements: [] };
 
   const stop = new AbortController();
   return withWritableSwarm(values, (client) =>
-    runUntilSignal({ ...options, client, judgements: [], signal: stop.signal, open: new Set() }, stop, act),
+    runUntilSignal({ ...options, client, signal: stop.signal, owned: new Map(), printed: new Set() }, stop, act),
   );
 }
 
@@ -78,27 +97,29 @@ function withRun(given: Values, { context, ...settings }: SwarmSettings, act: (r
 const farewellTime = 2_000;
 
 async function runUntilSignal(run: Run, stop: AbortController, act: (run: Run) => Promise<number>): Promise<number> {
-  async function onSignal(signal: NodeJS.Signals) {
-    stop.abort();
-    clearProgress();
-    const open = [...run.open];
-    printError(`interrupted. ${open.map((own) => describeOpen(run, own)).join('\n') || 'No release is unfinished.'}`);
+  const interruption = Promise.withResolvers<NodeJS.Signals>();
+  using _signals = handleStopSignals(interruption.resolve, 'once');
 
-    const sending = open.filter(({ record }) => record.result === 'sending');
-    await Promise.race([Promise.all(sending.map((own) => own.note('unfinished'))), sleep(farewellTime)]);
-    process.exit(128 + os.constants.signals[signal]);
+  const end = await Promise.race([act(run), interruption.promise]);
+  if (typeof end === 'number') {
+    for (const value of end === 0 ? idleAcceptances(run.judgements, run.gate.accept) : [])
+      printError(`--accept ${value} matches no problem`);
+    return end;
   }
 
-  using _signals = handleStopSignals(onSignal, 'once');
-  const status = await act(run);
-  for (const value of status === 0 ? idleAcceptances(run.judgements, run.gate.accept) : [])
-    printError(`--accept ${value} matches no problem`);
-  return status;
+  stop.abort();
+  clearProgress();
+  const owned = [...run.owned.values()];
+  const open = owned.flatMap(({ record }) => (record ? describeOpen(run, record) : []));
+  printError(`interrupted. ${open.join('\n') || 'No release is unfinished.'}`);
+
+  await Promise.race([Promise.all(owned.map((own) => own.note({}))), sleep(farewellTime)]);
+  return process.exit(128 + os.constants.signals[end]);
 }
 
-function describeOpen(run: Run, { record: { stack, result, restores } }: OwnRecord): string {
+function describeOpen(run: Run, { stack, written, restores }: ReleaseRecord): string {
   const command = rollbackCommand(run, stack);
-  if (result === 'sending' || result === 'unfinished')
+  if (written === 'partly')
     return restores === undefined
       ? `${stack} is partly deployed. Deploy it again, or take it back with: ${command}`
       : `The rollback of ${stack} is unfinished. To finish it, run: ${command}`;

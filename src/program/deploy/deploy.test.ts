@@ -5,6 +5,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import { stateFolder } from '../../client/node/home';
 import { openSimulation } from '../../client/simulation';
+import { systemClock } from '../../deploy/clock';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { listenHttp } from '../../simulation/engine/listeners/http-listener';
 import { Random } from '../../simulation/runtime/random';
@@ -15,7 +16,6 @@ import { plan, planWithoutProject } from '../plan';
 import { folderWith, run } from '../testing/run';
 import { deploy } from './command';
 import { history } from './history';
-import { clock } from './run';
 
 /** Serves a swarm that advances its clock whenever a client lists the tasks, so that no wait takes real time. */
 async function openSwarm(files: Readonly<Record<string, string>> = {}) {
@@ -45,7 +45,7 @@ async function openSwarm(files: Readonly<Record<string, string>> = {}) {
     writes.length = 0;
     reads.length = 0;
     vi.spyOn(process, 'cwd').mockReturnValue(folder);
-    for (const one of [clock, waitClock]) vi.spyOn(one, 'sleep').mockResolvedValue(undefined);
+    for (const one of [systemClock, waitClock]) vi.spyOn(one, 'sleep').mockResolvedValue(undefined);
     return run(deploy, '--host', `unix://${folder}/s`, ...args);
   };
   return {

@@ -1,14 +1,12 @@
 // `swarmscope history`: lists the releases of a stack, with what each has changed. It only reads.
-import { readSavedStates } from '../../client/node/deployment-files';
-import { readHistory } from '../../deploy/history';
 import type { ListedRelease } from '../../deploy/list-releases';
 import { listReleases } from '../../deploy/list-releases';
+import { readHistories } from '../../deploy/session';
 import { english } from '../../formats/message';
 import { escapeCiCommands, formatJson, oneLine } from '../../formats/one-line';
 import { describeFields } from '../../stack/change/field-text';
 import type { ServiceChange } from '../../stack/compare/compare-stack';
 import { withoutPrivateValues } from '../../stack/snapshot/private-values';
-import { readCluster } from '../../stack/snapshot/read-swarm';
 import { printHelp } from '../options/help';
 import { readCommandLine } from '../options/read';
 import { isPassedOn } from '../passed-on';
@@ -25,11 +23,8 @@ export async function history(args: readonly string[]): Promise<number> {
     const stated = values.stack === undefined ? await readStatedStack(values, []) : undefined;
     const stack = stated?.stack ?? values.stack ?? '';
     const place = values.host === undefined ? { context: stated?.settings.context, ...values } : values;
-    const read = await withSwarm(place, async (client) => {
-      const [cluster, info] = await Promise.all([readCluster(client), client.system.info()]);
-      return readHistory(cluster, stack, await readSavedStates(info, stack));
-    });
-    if (read.records.length === 0) throw new Error(`the swarm has no stack ${stack}`);
+    const [read] = await withSwarm(place, (client) => readHistories({ client }, [stack]));
+    if (!read?.records.length) throw new Error(`the swarm has no stack ${stack}`);
 
     const all = listReleases(read, values['show-values'] === true);
     const specs = read.records.flatMap(({ services }) => services);

@@ -1,15 +1,13 @@
 // What the steps of one run of `deploy` share, and how they talk to the user.
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { EngineClient } from '../../client/engine-client';
 import { redactedHost } from '../../client/node/endpoint';
-import type { Clock } from '../../deploy/election';
-import type { OwnRecord } from '../../deploy/recording';
+import type { Ownership } from '../../deploy/ownership';
+import type { RunSettings } from '../../deploy/run';
 import { breakLongLines } from '../../formats/long-lines';
 import { escapeCiCommands, oneLine } from '../../formats/one-line';
 import { quoteIfNeeded } from '../../formats/words';
 import type { Gate } from '../../problems/gate';
 import type { Judgement } from '../../problems/judgement';
-import type { WaitLimits } from '../../trials/doctor/wait';
 import { reportMarkdown } from '../../trials/report/markdown';
 import type { Report } from '../../trials/report/report';
 import { reportText } from '../../trials/report/text';
@@ -24,17 +22,18 @@ export interface Run {
   readonly client: EngineClient;
   readonly gate: Gate;
   readonly ignored: readonly string[];
-  readonly limits: WaitLimits;
-  readonly urls: readonly URL[];
+  readonly settings: RunSettings;
   /** Collects the judgements of all plans and waits, to find the values of `--accept` that match none. */
   readonly judgements: Judgement[];
   /** Aborts at Ctrl-C. */
   readonly signal: AbortSignal;
-  /** The records of the releases that haven't ended yet. */
-  readonly open: Set<OwnRecord>;
+  /** The stacks whose releases haven't ended yet. */
+  readonly owned: Map<string, Ownership>;
+  /** The lines below the results so far. */
+  readonly printed: Set<string>;
+  /** What the last plan of the files rests on. */
+  basis?: Report['basis'];
 }
-
-export const clock: Clock = { now: () => Date.now(), sleep };
 
 export function clearProgress(): void {
   if (process.stderr.isTTY) process.stderr.write('\r\x1b[K');

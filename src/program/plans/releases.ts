@@ -16,7 +16,7 @@ const recordsOf = ({ records = [] }: ClusterView, stack = '') => attempt(() => r
 export function readCommitFor(folder: string, cluster: ClusterView) {
   const stacks = new Set(cluster.records?.map(stackOf));
   const running = [...stacks].flatMap(
-    (stack) => recordsOf(cluster, stack).findLast(({ result }) => result !== 'found')?.commit?.hash ?? [],
+    (stack) => recordsOf(cluster, stack).findLast(({ isFound }) => !isFound)?.commit ?? [],
   );
   return readCommit(folder, process.cwd(), running);
 }
@@ -28,8 +28,7 @@ export function describeRunningReleases(plans: readonly Plan[], cluster: Cluster
   const running = plans.filter(hasChanges).flatMap(({ stack }) => {
     const records = recordsOf(cluster ?? {}, stack);
     const newest = records.at(-1);
-    const isEdited =
-      newest?.result !== 'found' && listForeignChanges(readState(cluster ?? {}, stack), records).length > 0;
+    const isEdited = !newest?.isFound && listForeignChanges(readState(cluster ?? {}, stack), records).length > 0;
     return newest ? { stack, newest, isEdited } : [];
   });
   if (running.length > maxSentences) return [`It replaces the running releases of ${running.length} stacks.`];

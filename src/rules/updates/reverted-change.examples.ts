@@ -2,7 +2,8 @@ import type { Service, ServiceSpec } from '../../api';
 import { serviceOf } from '../../diagnosis/testing/timeline';
 import { changedFields } from '../../stack/compare/compare-stack';
 import { imageLabel } from '../../stack/convert/namespace';
-import type { ReleaseResult } from '../../stack/releases/record';
+import type { ReleaseResult } from '../../stack/releases/facts';
+import { factsOfResults } from '../../stack/releases/facts';
 import { onCopy } from '../testing/finders';
 import { table } from '../testing/table';
 import { revertedChange } from './reverted-change';
@@ -55,7 +56,9 @@ function find(versions: Versions): string[] {
     ...own,
     ...others.map((spec) => serviceOf(spec.Name, { ...spec, changed: -(other?.earlierBy ?? 0) })),
   ];
-  const records = recordReleases(releases.map(({ web, result = 'succeeded' }) => ({ services: specsOf(web), result })));
+  const records = recordReleases(
+    releases.map(({ web, result = 'succeeded' }) => ({ services: specsOf(web), ...factsOfResults[result] })),
+  );
 
   const loaded = loadServices({ web: { image, ...files } });
   const fields = own.flatMap(({ Spec }) =>

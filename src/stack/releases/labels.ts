@@ -5,6 +5,10 @@ import type { ConfigSpec } from '../../api';
 
 export const releaseLabel = 'swarmscope.release';
 export const resultLabel = 'swarmscope.release.result';
+export const writtenLabel = 'swarmscope.release.written';
+export const verdictLabel = 'swarmscope.release.verdict';
+export const failedInLabel = 'swarmscope.release.failed-in';
+export const ownerLabel = 'swarmscope.release.owner';
 export const markLabel = 'swarmscope.release.mark';
 export const beatLabel = 'swarmscope.release.beat';
 

@@ -1,21 +1,29 @@
 // The order in which `deploy` writes the services of a stack. Docker's own is random, and ignores `depends_on`.
 
+import { difference } from 'es-toolkit/array';
+import { memoize } from 'es-toolkit/function';
 import type { ServiceSpec } from '../../api';
-import { isLabelledOneShot } from '../../observation/ends';
-import { isJob } from '../../observation/observation';
+import type { ClusterView } from '../checks/cluster/cluster-view';
 import { portsClash, toComposePort } from '../compose/port-clash';
 import type { ComposeConfig } from '../compose/types';
 import { scopedName } from '../convert/namespace';
+import { runsOnce, toObservation } from './lifetime';
 import type { StackState } from './state';
 import { specsByName } from './state';
 
 /** For each service, the services that have to run, or to complete, before it is written. */
 export type Prerequisites = ReadonlyMap<string, readonly string[]>;
 
-export const runsOnce = (Spec: ServiceSpec): boolean => isJob({ Spec }) || isLabelledOneShot({ Spec }) === true;
-
-/** A service waits for the jobs in its `depends_on`, and such a job for all of its own. A circle is cut where it closes. */
-export function findPrerequisites(config: ComposeConfig, stack: string, wanted: StackState): Prerequisites {
+/**
+ * A service waits for the jobs that its `depends_on` leads to, also through other services. Such a job waits for all
+ * that its own leads to. In a circle, only the waits for jobs stay.
+ */
+export function findPrerequisites(
+  config: ComposeConfig,
+  stack: string,
+  wanted: StackState,
+  cluster: ClusterView,
+): Prerequisites {
   const specs = specsByName(wanted);
   const dependencies = new Map(
     Object.entries(config.services).map(([key, { depends_on = [] }]) => [
@@ -23,31 +31,41 @@ export function findPrerequisites(config: ComposeConfig, stack: string, wanted: 
       depends_on.map((other) => scopedName(stack, other)).filter((name) => specs.has(name)),
     ]),
   );
-  const jobs = new Set(wanted.filter(runsOnce).map(({ Name }) => Name));
+  const jobs = new Set(wanted.filter((spec) => runsOnce(spec, toObservation(cluster))).map(({ Name }) => Name));
   const listed = new Set([...dependencies.values()].flat());
+  if (jobs.isDisjointFrom(listed)) return new Map();
 
-  const found = new Map<string, string[]>();
-  const open = new Set<string>();
-  function visit(name: string): void {
-    if (found.has(name)) return;
+  const listReached = memoize((name: string) => {
+    const reached = new Set(dependencies.get(name));
+    for (const other of reached) for (const next of dependencies.get(other) ?? []) reached.add(next);
+    return reached;
+  });
 
-    open.add(name);
-    const isAwaitedJob = jobs.has(name) && listed.has(name);
-    const own = (dependencies.get(name) ?? []).filter((other) => (isAwaitedJob || jobs.has(other)) && !open.has(other));
-    own.forEach(visit);
-    open.delete(name);
-    found.set(name, own);
+  function listAwaited(name: string): string[] {
+    const reached = [...listReached(name)];
+    if (!jobs.has(name) || !listed.has(name)) return reached.filter((other) => jobs.has(other));
+    return reached.filter((other) => !listReached(other).has(name));
   }
 
-  // A service that waits for a job comes first, so that a circle never cuts that wait.
-  for (const name of [...specs.keys()].sort((a, b) => Number(jobs.has(a)) - Number(jobs.has(b)))) visit(name);
-  return new Map([...found].filter(([, own]) => own.length > 0));
+  const found = wanted.map(({ Name }) => [Name, listAwaited(Name)] as const);
+  return new Map(found.filter(([, own]) => own.length > 0));
+}
+
+const portsOf = ({ EndpointSpec }: ServiceSpec) => (EndpointSpec?.Ports ?? []).map(toComposePort);
+
+const listWrittenSources = ({ TaskTemplate }: ServiceSpec): string[] =>
+  (TaskTemplate.ContainerSpec?.Mounts ?? []).flatMap(({ Source, ReadOnly }) => (Source && !ReadOnly ? Source : []));
+
+/** True if a service takes over a port or the storage of one that goes, so that the two must never run together. */
+export function takesOver(wanted: ServiceSpec, running: ServiceSpec | undefined, leaving: ServiceSpec): boolean {
+  const sharesPort = portsOf(wanted).some((port) => portsOf(leaving).some((held) => portsClash(port, held)));
+  const newSources = difference(listWrittenSources(wanted), running ? listWrittenSources(running) : []);
+  return sharesPort || listWrittenSources(leaving).some((source) => newSources.includes(source));
 }
 
 /** Sorts the services so that each follows its prerequisites, and the services that give up its ports. */
 export function inWritingOrder(wanted: StackState, running: StackState, prerequisites: Prerequisites): ServiceSpec[] {
   const specs = specsByName(wanted);
-  const portsOf = ({ EndpointSpec }: ServiceSpec) => (EndpointSpec?.Ports ?? []).map(toComposePort);
   const held = running.flatMap((spec) => portsOf(spec).map((port) => ({ holder: spec.Name, port })));
   const findHolders = (spec: ServiceSpec) =>
     portsOf(spec).flatMap((port) => held.filter((one) => portsClash(port, one.port)).map(({ holder }) => holder));

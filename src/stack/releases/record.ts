@@ -1,4 +1,5 @@
 // The record of a release: a Docker config with the whole state of a stack. It is stored data: docs/deploy.md has the format.
+import { pick } from 'es-toolkit/object';
 import { gunzipSync, gzipSync, strFromU8, strToU8 } from 'fflate';
 import * as z from 'zod/mini';
 import type { ConfigSpec, ServiceSpec } from '../../api';
@@ -6,23 +7,15 @@ import { attempt } from '../../api/errors';
 import { fromBase64, toBase64 } from '../../simulation/runtime/base64';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import { stackLabel } from '../convert/namespace';
-import { isReleaseRecord, markLabel, recordName, releaseLabel, resultLabel } from './labels';
+import type { ReleaseFacts } from './facts';
+import { decodeFacts, encodeFacts } from './facts';
+import { isReleaseRecord, recordName, releaseLabel } from './labels';
 
 export const recordVersion = 1;
 
 /** In bytes. Older engines refuse a larger config. */
 const maxPackedSize = 500 * 1_024 - 1;
 const maxUnpackedSize = 64 * 2 ** 20;
-
-/**
- * - `sending`: a run is writing it, or has died while it did.
- * - `unfinished`: its run has stopped before the last write.
- * - `sent`: all of it was written, and no run has seen the result.
- * - `replaced`: another client changed the stack during the wait.
- * - `found`: another tool has made this state.
- */
-const results = ['sending', 'unfinished', 'sent', 'succeeded', 'failed', 'replaced', 'found'] as const;
-export type ReleaseResult = (typeof results)[number];
 
 const specShape = z.looseObject({ Name: z.string(), TaskTemplate: z.looseObject({}) });
 export const serviceSpec = z.custom<ServiceSpec>((value) => specShape.safeParse(value).success);
@@ -37,6 +30,20 @@ const createdObject = z.object({
 });
 export type CreatedObject = z.output<typeof createdObject>;
 
+const commit = z.object({
+  hash: z.string(),
+  hasEdits: z.boolean(),
+  ancestors: z.array(z.string()),
+  /** The time of the commit, in seconds since 1970. */
+  time: z.optional(z.int()),
+  /** True if the checkout lacked a part of its history, so that `ancestors` is incomplete. */
+  isShallow: z.optional(z.boolean()),
+});
+
+/** `open` means that a look couldn't tell, as while a service starts. */
+const health = z.enum(['well', 'open', 'sick']);
+export type Health = z.output<typeof health>;
+
 const contents = z.object({
   version: z.literal(recordVersion),
   stack: z.string(),
@@ -45,11 +52,13 @@ const contents = z.object({
   time: z.string(),
   /** The user and the machine. A state that another tool has made has none. */
   sender: z.optional(z.string()),
-  commit: z.optional(z.object({ hash: z.string(), hasEdits: z.boolean(), ancestors: z.array(z.string()) })),
+  commit: z.optional(commit),
   /** The number of the release that a rollback returns to. It is 0 for the time before the first one. */
   restores: z.optional(z.int()),
   /** The specs of all services of the stack, with names in place of IDs. */
   services: z.array(serviceSpec),
+  /** The services that the stack had right before this release, and how its run found each. */
+  before: z.optional(z.record(z.string(), health)),
   /** The variables that were not set, so that the files' defaults applied. */
   defaulted: z.array(z.string()),
   /** The image that each service without a digest ran on the manager right before this release. */
@@ -63,25 +72,21 @@ const contents = z.object({
 });
 
 export type RecordContents = Omit<z.output<typeof contents>, 'version'>;
+const contentKeys = Object.keys(contents.shape) as (keyof RecordContents)[];
 export type Commit = NonNullable<RecordContents['commit']>;
 
-export interface ReleaseRecord extends RecordContents {
-  readonly result: ReleaseResult;
-  /** Stands for the specs as the engine has stored them, once a run has read them. */
-  readonly mark?: string | undefined;
-}
+export interface ReleaseRecord extends RecordContents, ReleaseFacts {}
 
 /** Returns the labels of a record. Unlike its contents, they can change. */
-export const recordLabels = ({ stack, number, result, mark }: ReleaseRecord) => ({
-  [stackLabel]: stack,
-  [releaseLabel]: String(number),
-  [resultLabel]: result,
-  ...(mark && { [markLabel]: mark }),
+export const recordLabels = (record: ReleaseRecord, isBeingSent = false) => ({
+  [stackLabel]: record.stack,
+  [releaseLabel]: String(record.number),
+  ...encodeFacts(record, isBeingSent),
 });
 
 /** Throws if the record is too large for a config. */
 export function encodeRecord(record: ReleaseRecord): ConfigSpec {
-  const { result: _, mark: __, ...own } = record;
+  const own = pick(record, contentKeys);
   const packed = gzipSync(strToU8(JSON.stringify({ version: recordVersion, ...own })), { mtime: 0 });
   if (packed.length > maxPackedSize)
     throw new Error(
@@ -104,12 +109,12 @@ const decodeRecord = memoizeByObject(({ Name, Labels, Data = '' }: ConfigSpec): 
     throw new Error(`the record ${Name} is from a newer Swarmscope. Upgrade this one`);
 
   const { data } = contents.safeParse(unpacked);
-  const result = results.find((known) => known === Labels?.[resultLabel]);
-  if (!data || !result || Name !== recordName(data.stack, data.number))
+  const facts = decodeFacts(Labels ?? {});
+  if (!data || !facts || Name !== recordName(data.stack, data.number))
     throw new Error(`the record ${Name} is damaged. To go on without that release, run: docker config rm ${Name}`);
 
   const { version: _, ...own } = data;
-  return { ...own, result, mark: Labels?.[markLabel] };
+  return { ...own, ...facts };
 });
 
 /** Returns the releases of a stack, the oldest first. Throws if one of its records can't be read. */

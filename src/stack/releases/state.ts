@@ -1,6 +1,7 @@
 // Compares the state of a running stack with its releases.
 import type { Service, ServiceSpec } from '../../api';
 import { stackOf } from '../../observation/observation';
+import { memoizeByObject } from '../../simulation/runtime/once';
 import { imageOf } from '../change/specs';
 import type { ClusterView } from '../checks/cluster/cluster-view';
 import { comparable, withoutFalseDifferences } from '../compare/comparable';
@@ -9,6 +10,7 @@ import { differingMembers } from '../compare/differing-members';
 import type { NamesByID } from '../compare/predefined';
 import { networkOf } from '../compare/predefined';
 import { taggedImage } from '../deploy/image';
+import { isGood } from './facts';
 import { shortHash } from './labels';
 import type { ReleaseRecord } from './record';
 
@@ -52,7 +54,18 @@ export function listDifferences(stored: ServiceSpec, wanted: ServiceSpec): strin
 
 /** A service that is absent on both sides is the same too. */
 export const isSameService = (stored: ServiceSpec | undefined, wanted: ServiceSpec | undefined): boolean =>
-  stored && wanted ? listDifferences(stored, wanted).length === 0 : stored === wanted;
+  stored === wanted || Boolean(stored && wanted && compareWith(stored)(wanted));
+
+/** A run compares the same specs with each other many times. */
+const compareWith = memoizeByObject((stored: ServiceSpec) =>
+  memoizeByObject((wanted: ServiceSpec) => listDifferences(stored, wanted).length === 0),
+);
+
+/** True if the engine replaces a service's tasks for this change, or creates them. */
+export const replacesTasks = (running: ServiceSpec | undefined, wanted: ServiceSpec): boolean =>
+  !running || listDifferences(running, wanted).some((member) => taskMember.test(member));
+
+const taskMember = /^(TaskTemplate|EndpointSpec)/;
 
 /** Returns the names of the services in which two states differ. */
 export function listChangedServices(stored: StackState, wanted: StackState): string[] {
@@ -70,21 +83,19 @@ export const markState = (stored: StackState): string =>
   shortHash(JSON.stringify(stored.toSorted((a, b) => (a.Name < b.Name ? -1 : 1))));
 
 export const runsRelease = (state: StackState, { mark, services }: ReleaseRecord): boolean =>
-  mark === markState(state) || isSameState(state, services);
-
-/** True if all of a release was written, and it isn't known to fail. */
-export const isSound = ({ result }: ReleaseRecord): boolean =>
-  result !== 'sending' && result !== 'unfinished' && result !== 'failed';
+  (mark !== undefined && mark === markState(state)) || isSameState(state, services);
 
 /**
  * Returns the releases from which the running specs can come, if only `deploy` has written them. That is more than the
  * newest one if a run has stopped half way, or if Docker has rolled a service back.
  */
 export function listPossibleSources(records: readonly ReleaseRecord[]): readonly ReleaseRecord[] {
-  const own = records.slice(0, records.findLastIndex(({ result }) => result !== 'found') + 1);
-  const settled = own.findLastIndex(({ result }) => result === 'succeeded' || result === 'found');
-  return own.slice(Math.max(0, settled));
+  const own = records.slice(0, records.findLastIndex(({ isFound }) => !isFound) + 1);
+  return own.slice(Math.max(0, own.findLastIndex(isSettled)));
 }
+
+/** True if the stack has had exactly this state. */
+const isSettled = (record: ReleaseRecord): boolean => isGood(record) || record.isFound === true;
 
 /** Returns the services whose state none of our releases explains. */
 export function listForeignChanges(state: StackState, records: readonly ReleaseRecord[]): string[] {
@@ -94,7 +105,7 @@ export function listForeignChanges(state: StackState, records: readonly ReleaseR
 
   const running = specsByName(state);
   const known = sources.map((source) => ({ source, specs: specsByName(source.services) }));
-  const isNewStack = sources[0]?.number === 1 && !['succeeded', 'found'].includes(sources[0].result);
+  const isNewStack = sources[0]?.number === 1 && !isSettled(sources[0]);
   const isExplained = (name: string) =>
     (isNewStack && !running.has(name)) ||
     known.some(({ source, specs }) => isFrom(source, running.get(name), specs.get(name)));
@@ -103,14 +114,20 @@ export function listForeignChanges(state: StackState, records: readonly ReleaseR
   return [...names].filter((name) => !isExplained(name));
 }
 
-/** A rollback first sends a service with the pace of its `rollback_config`. */
-export const atRollbackPace = (spec: ServiceSpec): ServiceSpec => ({
-  ...spec,
-  UpdateConfig: spec.RollbackConfig ?? spec.UpdateConfig,
-});
+/**
+ * Returns a spec whose update goes as a rollback does: by `rollback_config`, or else by Docker's defaults in the
+ * update's order. The engine can't reverse it.
+ */
+export function atRollbackPace(spec: ServiceSpec): ServiceSpec {
+  const pace = spec.RollbackConfig ?? { Parallelism: 1, MaxFailureRatio: 0, Order: spec.UpdateConfig?.Order };
+  return {
+    ...spec,
+    UpdateConfig: { ...pace, FailureAction: pace.FailureAction === 'continue' ? 'continue' : 'pause' },
+  };
+}
 
 function isFrom(source: ReleaseRecord, running: ServiceSpec | undefined, recorded: ServiceSpec | undefined): boolean {
-  const isOpenRollback = source.restores !== undefined && !isSound(source);
+  const isOpenRollback = source.restores !== undefined && source.written === 'partly';
   return (
     isSameService(running, recorded) || (isOpenRollback && isSameService(running, recorded && atRollbackPace(recorded)))
   );

@@ -106,13 +106,21 @@ async function chooseVersion(
   const [current] = family;
   const isUnknown = current !== undefined && compare(current) === undefined;
   const kept = isUnknown ? current : family.find(compare);
-  if (kept !== undefined || current === undefined) return { ...object, name: kept ?? declared, hash };
+  const recorded = listRecordedNames(kind, files);
+  const isFirst = current === undefined && !recorded.includes(declared);
+  if (kept !== undefined || isFirst) return { ...object, name: kept ?? declared, hash };
 
-  const taken = [...reserved, ...(cluster[kind] ?? []).map(({ Spec }) => Spec.Name)];
+  const taken = [...reserved, ...recorded, ...(cluster[kind] ?? []).map(({ Spec }) => Spec.Name)];
   const newest = family.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })).at(-1) ?? declared;
   const next = nextVersionName(newest, taken);
   return { ...object, name: next.length <= maxNameLength && isMountedInFiles(object, files) ? next : declared, hash };
 }
+
+/** A rollback finds its objects by their names, so such a name never gets other contents, even if its object is gone. */
+const listRecordedNames = (kind: ContentKind, { cluster, stack }: StackOnSwarm): string[] =>
+  readRecords(cluster.records ?? [], stack).flatMap(({ services }) =>
+    services.flatMap((spec) => listMounted(spec, kind)),
+  );
 
 /** Returns the existing versions of an object, with the one that the stack mounts first. */
 function listVersions({ kind, declared }: Declared, { cluster, stack }: StackOnSwarm): string[] {

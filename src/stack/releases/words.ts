@@ -20,9 +20,9 @@ export const describeCommit = ({ commit }: ReleaseRecord): string =>
 
 /** Returns words such as "release 4 (ci@runner, 2027-01-05 10:00:00 UTC, 1a2b3c4)". */
 export function describeRecord(record: ReleaseRecord): Message {
-  const { number, sender, result } = record;
+  const { number, sender, isFound } = record;
   const details = [sender, describeTime(record), describeCommit(record)].filter(Boolean).join(', ');
-  return result === 'found'
+  return isFound
     ? say('release {0} (made by another tool, {1})', number, details)
     : say('release {0} ({1})', number, details);
 }

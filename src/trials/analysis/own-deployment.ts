@@ -12,5 +12,5 @@ export function isOwnDeployment(
   if (trial?.prepared?.has(stack) || opened.evidence?.isOwnDeployment) return true;
 
   const newest = attempt(() => readRecords(cluster?.records ?? [], stack))?.at(-1);
-  return newest !== undefined && newest.result !== 'found';
+  return newest !== undefined && !newest.isFound;
 }

@@ -21,3 +21,8 @@ export async function pollStack(client: EngineClient, stack: string) {
     services: services.sort((a, b) => compareNatural(a.Spec.Name, b.Spec.Name)),
   };
 }
+
+/** Docker has no status of its own for an election, so only its words show one. */
+const electionWords = /(have a|lost|no elected cluster|not the) leader|deadline ?exceeded/i;
+
+export const isElectionError = (message: string): boolean => electionWords.test(message);

@@ -8,7 +8,7 @@ import { readObservation, stateOf } from '../../diagnosis';
 import { latestChange, readEndOfLog } from '../../diagnosis/read';
 import { StartingChecks } from '../../diagnosis/starting-checks';
 import type { Verdict, WatchedService } from '../../diagnosis/wait';
-import { atTimeout, DeploymentWatch, isCrash } from '../../diagnosis/wait';
+import { atTimeout, DeploymentWatch, defaultMinUptime, isCrash } from '../../diagnosis/wait';
 import { listForeignNetworks } from '../../diagnosis/wait-scope';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
@@ -27,7 +27,7 @@ import type { Look } from './after-wait';
 import { completeWait, examineStack } from './after-wait';
 import type { Excuse } from './known-faults';
 import { KnownFaults } from './known-faults';
-import { pollStack } from './poll-stack';
+import { isElectionError, pollStack } from './poll-stack';
 import { readForReport } from './read-for-report';
 import type { Examination } from './report';
 import type { SharedReading } from './shared-reading';
@@ -69,6 +69,8 @@ export interface StackWaitOptions extends WaitLimits {
   readonly before?: Observation | undefined;
   /** The names of the services to wait for. The default is all of the stack. */
   readonly only?: readonly string[] | undefined;
+  /** The names of the jobs that an earlier release has started. The wait leaves them out. */
+  readonly earlierJobs?: readonly string[] | undefined;
   /** Gets each poll's services of the stack. If it throws, the wait ends with that error. */
   readonly onPoll?: ((services: readonly Service[], verdict: Verdict) => void) | undefined;
   /** The sites that have to answer. The wait stops their watch at its end. */
@@ -95,7 +97,7 @@ export async function waitForStack(
   stack: string,
   {
     timeout,
-    minUptime = 30_000,
+    minUptime = defaultMinUptime,
     gracePeriod,
     clock,
     progress,
@@ -105,6 +107,7 @@ export async function waitForStack(
     excuses,
     before,
     only,
+    earlierJobs = [],
     onPoll,
     siteWatch,
     reading,
@@ -155,7 +158,7 @@ export async function waitForStack(
       if (mayAwaitNeighbour(verdict, swarm) && (!neighbours || elapsed() - neighbours.readAt >= delays.neighbours))
         neighbours = { tasks: await readNeighbours(client, seen.services), readAt: elapsed() };
 
-      const awaited = seen.services.filter(({ Spec }) => !only || only.includes(Spec.Name));
+      const awaited = seen.services.filter(({ Spec: { Name } }) => only?.includes(Name) ?? !earlierJobs.includes(Name));
       do verdict = watch.evaluate(awaited.filter(faults.isAwaited), swarm.tasks ?? [], swarm, neighbours?.tasks);
       while (await faults.update(verdict, swarm));
       onPoll?.(seen.services, verdict);
@@ -228,12 +231,9 @@ export async function waitForStack(
   return completeWait({ ...report, problems }, sites, look);
 }
 
-/** Docker has no status of its own for an election, so only its words show one. */
-const electionError = /leader|deadline/i;
-
 /** True if the engine is only slow or lacks a leader, so that even the first contact is worth the whole timeout. */
 const mayRecover = (error: Error): boolean =>
-  error instanceof NoAnswer || (isRefusal(error) && electionError.test(error.message));
+  error instanceof NoAnswer || (isRefusal(error) && isElectionError(error.message));
 
 /** A proxy reads labels only now and then, and a new label replaces no task whose uptime would give it the time. */
 function hasNewLabels(services: readonly Service[], before: Observation): boolean {

@@ -110,7 +110,7 @@ function orderServices(options: StackContext): { config: ComposeConfig; prerequi
   const { config } = options.loaded;
   if (isOwnDeployment) {
     const wanted = Object.keys(config.services).flatMap((key) => specInFiles(key, options) ?? []);
-    const prerequisites = findPrerequisites(config, stack, wanted);
+    const prerequisites = findPrerequisites(config, stack, wanted, cluster);
     const specs = inWritingOrder(wanted, readState(cluster, stack), prerequisites);
     return { config: withServiceOrder(config, stack, specs), prerequisites };
   }

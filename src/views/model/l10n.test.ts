@@ -19,8 +19,8 @@ function messages(): Set<string> {
     ...['plan', 'doctor', 'connections', 'run', 'analysis', 'compare', 'report', 'exercises/chaos'].flatMap((folder) =>
       literals(`src/trials/${folder}`, 'say'),
     ),
-    ...['client/engines', 'problems', 'observation', 'rules', 'diagnosis'].flatMap((folder) =>
-      literals(`src/${folder}`, 'say'),
+    ...['client/engines', 'deploy', 'extension/stacks/real', 'problems', 'observation', 'rules', 'diagnosis'].flatMap(
+      (folder) => literals(`src/${folder}`, 'say'),
     ),
     ...pageTexts,
   ]);

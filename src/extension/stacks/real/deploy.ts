@@ -1,89 +1,136 @@
-// Sends the release of a stack's files to a real swarm, for a user and for a program.
-import { isOutdatedPlan } from '../../../deploy/recording';
-import { imagesOf, resolveImages } from '../../../stack/change/registry';
-import type { DeployedService } from '../../../stack/deploy/deploy';
-import type { JudgedPlan } from '../../../trials/plan/plan';
-import type { AppliedChange } from '../../../trials/run/prepared/apply';
+// Deploys a stack's files to a real swarm, for a user and for a program.
+import * as vscode from 'vscode';
+import { profileFor } from '../../../api';
+import type { DeployRequest, FileProposal, PlanFacts } from '../../../deploy/deploy';
+import { deploy, preview } from '../../../deploy/deploy';
+import type { Ending } from '../../../deploy/run';
+import { hasPassed, toRunSettings } from '../../../deploy/run';
+import type { RegistryAnswers } from '../../../stack/change/registry';
+import { imagesOf } from '../../../stack/change/registry';
+import { scopedName } from '../../../stack/convert/namespace';
+import { deploymentChanges } from '../../../trials/run/prepared/changes';
 import { t } from '../../../views/model/l10n';
 import type { App } from '../../app';
-import { notifyWithButtons } from '../../ui/buttons';
-import type { Deployment } from '../deployment';
-import { deployedText, throwForProgram } from '../send-deployment';
-import type { Headlines } from './ending';
-import { describeEnding, endRelease, releasesButton } from './ending';
-import type { NextRelease } from './release';
-import { makeNextRelease } from './release';
-import { isRolledBackAtOnce, rollBackButton, rollBackUnasked } from './roll-back';
-import type { ReleaseChange, SentRelease } from './send';
-import { sendRelease, startRelease } from './send';
+import type { CopyOptions } from '../../commands/forecast-change';
+import { lendTransport } from '../../thread/lent-transport';
+import { trials } from '../../thread/trials';
+import type { Deployment, DeployResult } from '../deployment';
+import { askPrune, planInputs } from '../deployment';
+import { usesVariables } from '../files';
+import { servicesOfStack, throwForProgram } from '../send-deployment';
+import { reportWaitIn } from '../trial-progress';
+import { describeEnding, endRelease } from './ending';
+import { rollBackButton } from './roll-back';
+import { describeSettings } from './settings';
+import type { Dialog } from './surface';
+import { EditorSurface, resumeLater } from './surface';
 
-type FileChange = ReleaseChange<DeployedService[]>;
-
-/** Throws Docker's error if it would refuse the files. */
-export async function prepareRelease({ settings }: Deployment, { session, release }: NextRelease): Promise<FileChange> {
-  const change = await release.prepare(session.client);
-  return { ...change, result: [...change.result], session, release, settings };
-}
-
-const titleOf = (stack: string): string => t('Deploying the stack {0}', stack);
-
-function headlinesOf(stack: string, { result }: FileChange, { outcome }: SentRelease): Headlines {
+function toRequest(deployment: Deployment, plan: DeployRequest['plan'], registry?: RegistryAnswers): DeployRequest {
+  const { stack, loaded, variables, read, cutVariables = [], prune = false, registryAuth, settings } = deployment;
   return {
-    well:
-      outcome === 'unchanged'
-        ? t('The swarm already runs {0} as the files say.', stack)
-        : deployedText(stack, result.length),
-    failed: t('The deployment of {0} has failed.', stack),
-    stopped: t('The deployment of {0} was stopped.', stack),
+    ...toRunSettings(settings, 'ask-always'),
+    stacks: new Map([[stack, { loaded, env: variables.env, read, cutVariables }]]),
+    prune,
+    resolveImage: settings['resolve-image'] ?? 'always',
+    loginOf: imagesOf(loaded.config).some(registryAuth) ? registryAuth : undefined,
+    failureAction: settings['failure-action'] === 'rollback' ? 'rollback' : 'none',
+    registry,
+    plan,
   };
 }
 
-export function startDeployment(
-  app: App,
-  { stack, onSent }: Deployment,
-  change: FileChange,
-  plan: JudgedPlan | undefined,
-): Promise<AppliedChange<DeployedService[]>> {
-  return startRelease(app, change, { title: titleOf(stack), planned: plan?.judgements, onSent }, async (sent) => {
-    const headlines = headlinesOf(stack, change, sent);
-    const takeBack = rollBackButton(app, change, sent);
-    if (!sent.record || !isRolledBackAtOnce(change, sent)) return endRelease(app, change, sent, headlines, takeBack);
-
-    const failure = describeEnding(app, stack, sent, headlines).text;
-    app.log.warn(failure);
-    const { isBack, text } = await rollBackUnasked(app, change, sent.record);
-    notifyWithButtons(app.log, 'error', `${failure} ${text}`, [!isBack && takeBack, releasesButton(stack)]);
+/** The plan judges the very specs that the release sends. */
+function tryRelease(deployment: Deployment, facts: PlanFacts, onWait: CopyOptions['onWait']) {
+  const { cluster, registry, signal, unwritten, prepared, commit, laterCommits } = facts;
+  const inputs = planInputs(deployment, registry, {
+    cluster,
+    signal,
+    onWait,
+    profile: profileFor(cluster.engine ?? ''),
   });
+
+  const over = new AbortController();
+  const transport = lendTransport(deployment.client.transport, over.signal);
+  const real = { transport, unwritten, urls: deployment.settings.url ?? [] };
+  return trials.run('planRelease', { ...inputs, prepared, commit, laterCommits }, real).finally(() => over.abort());
 }
 
-/** Only the engine's refusal shows that a secret from another tool needs a new version, so a release may be made again. */
-async function sendUnplanned(app: App, deployment: Deployment, waits: boolean) {
-  const { client, stack, loaded, registryAuth } = deployment;
-  const registry = await resolveImages(client, imagesOf(loaded.config), registryAuth);
+/** Returns the plan for a page, and the function for its *Deploy*. Throws if the files make no release. */
+export async function planRelease(app: App, deployment: Deployment, registry: RegistryAnswers, copy: CopyOptions) {
+  const { client, stack } = deployment;
+  const request = toRequest(deployment, async (facts) => [await tryRelease(deployment, facts, copy.onWait)], registry);
 
-  for (const refused = new Set<string>(); ;) {
-    const change = await prepareRelease(deployment, await makeNextRelease(deployment, registry, refused));
-    try {
-      return { change, sent: await sendRelease(app, change, { title: titleOf(stack), detaches: !waits }) };
-    } catch (error) {
-      const secret = isOutdatedPlan(error) ? error.changedSecret : undefined;
-      if (secret === undefined || refused.has(secret)) throw error;
-      refused.add(secret);
-    }
+  const [proposal] = await preview(request, new EditorSurface(app, client, stack), copy.signal);
+  const change = await proposal?.prepare().catch(() => undefined);
+  const start = () => deployForUser(app, { ...deployment, prune: request.prune }, registry);
+  return { plan: proposal?.plan, resume: change && (() => resumeLater(app, client, change, start)) };
+}
+
+const shownPath = (file: vscode.Uri): string =>
+  vscode.workspace.workspaceFolders ? vscode.workspace.asRelativePath(file) : file.fsPath;
+
+function makeDialog(app: App, deployment: Deployment, agreed: FileProposal | undefined): Dialog<FileProposal> {
+  const { stack, files, loaded, variables, settings } = deployment;
+  return {
+    question: t('Deploy the stack {0}?', stack),
+    button: t('Deploy'),
+    agreed,
+    again: (shown) => deployForUser(app, deployment, shown?.registry, shown),
+    describe({ release: { history, loaded: versioned } }, { steps }) {
+      const newest = history.records.at(-1);
+      const isHalfWay = newest?.written === 'partly';
+      return {
+        changes: deploymentChanges(steps, history.cluster, versioned.config, stack),
+        notes: [
+          t('Files: {0}', files.map(shownPath).join(', ')),
+          ...(usesVariables(loaded) ? [variables.title] : []),
+          ...describeSettings(settings),
+        ],
+        ...(isHalfWay && { warning: t('Release {0} of {1} has stopped half way.', newest.number, stack) }),
+      };
+    },
+  };
+}
+
+const toResult = ({ stack, loaded }: Deployment): DeployResult => ({
+  stack,
+  services: Object.keys(loaded.config.services).map((key) => scopedName(stack, key)),
+});
+
+/** Returns once all is sent, or undefined if that doesn't happen. A notification reports the result. */
+export async function deployForUser(app: App, given: Deployment, registry?: RegistryAnswers, agreed?: FileProposal) {
+  const { client, stack, settings } = given;
+  const prune = given.prune ?? (await askPrune(given, await servicesOfStack(client, stack)));
+  if (prune === undefined) return undefined;
+
+  const deployment = { ...given, prune };
+  const surface = new EditorSurface(app, client, stack, makeDialog(app, deployment, agreed));
+  async function plan(facts: PlanFacts) {
+    const onWait = reportWaitIn({ report: surface.show });
+    const forecast = await surface.forecast(() => tryRelease(deployment, facts, onWait), facts.signal);
+    return forecast && [forecast];
   }
+
+  const running = deploy(toRequest(deployment, plan, registry), surface).then(([ending]) => ending);
+  const applied = await surface.follow(running, (ending) => {
+    if (ending.applied?.sent.length && !hasPassed(ending)) void deployment.onSent();
+    endRelease(app, ending, rollBackButton(app, client, settings, ending));
+  });
+
+  if (applied) await deployment.onSent();
+  return applied && toResult(deployment);
 }
 
 /** Deploys without a plan or a question. Throws unless all was sent, and with `waits`, unless the stack is well. */
-export async function deployForProgram(app: App, deployment: Deployment, waits: boolean): Promise<DeployedService[]> {
-  const { stack } = deployment;
-  const { change, sent } = await sendUnplanned(app, deployment, waits);
-  const { outcome, applied, record } = sent;
-  const rollback = record && isRolledBackAtOnce(change, sent) ? await rollBackUnasked(app, change, record) : undefined;
+export async function deployForProgram(app: App, deployment: Deployment, waits: boolean): Promise<DeployResult> {
+  const { client, stack } = deployment;
+  const request = { ...toRequest(deployment, async () => undefined), consent: 'given', detaches: !waits } as const;
+  const endings = await deploy(request, new EditorSurface(app, client, stack));
+  const ending: Ending = endings[0] ?? { stack, outcome: 'declined' };
 
-  if (applied && outcome === 'stopped') throwForProgram(app, applied);
-  const isDetached = outcome === 'abandoned' && !waits && applied?.unsent.length === 0;
-  if (outcome === 'well' || outcome === 'unchanged' || isDetached) return change.result;
-
-  const { text } = describeEnding(app, stack, sent, headlinesOf(stack, change, sent));
-  throw new Error(rollback ? `${text} ${rollback.text}` : text);
+  const { outcome, applied, error } = ending;
+  if (outcome === 'stopped' && error) throw error;
+  if (outcome === 'stopped' && applied?.failed.length) throwForProgram(app, applied);
+  if (!hasPassed(ending) || (waits && outcome === 'abandoned')) throw new Error(describeEnding(app, ending));
+  return toResult(deployment);
 }

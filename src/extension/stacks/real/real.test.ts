@@ -9,6 +9,7 @@ import { EngineClient } from '../../../client/engine-client';
 import { openSimulation } from '../../../client/simulation';
 import type { TransportRequest } from '../../../client/transport';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
+import { summarizeFacts } from '../../../stack/releases/facts';
 import { readRecords } from '../../../stack/releases/record';
 import { routedSite, traefik } from '../../../trials/connections/testing/stacks';
 import { noConnections } from '../../../views/connections/testing/no-connections';
@@ -160,7 +161,8 @@ const ask = (stack: string | undefined, text: string) => {
 
 const web = (more = '', image = 'nginx:1.27') => `services: {web: {image: "${image}"${more && `, ${more}`}}}`;
 const lateCrash = 'command: [sh, -c, "sleep 20; echo FATAL: no licence; exit 3"]';
-const resultsOf = async (stack: string) => readRecords(await engine.configs.list(), stack).map(({ result }) => result);
+const resultsOf = async (stack: string) =>
+  readRecords(await engine.configs.list(), stack).map((record) => summarizeFacts(record));
 const containerOf = async (name: string) => (await engine.services.inspect(name)).Spec.TaskTemplate.ContainerSpec;
 const servicesOf = async (stack: string) =>
   (await engine.services.list()).map(({ Spec }) => Spec.Name).filter((name) => name.startsWith(`${stack}_`));
@@ -315,7 +317,7 @@ it('the page lists the releases without credentials, and its buttons hold their 
   await engine.services.remove('list_web');
   for (const number of [1, 2, 3]) await engine.configs.remove(`list.release.${number}`);
   await release('list', web());
-  expect((await endingOf(() => toFirst?.())).text).toContain('The swarm no longer keeps release 1 of list.');
+  expect((await endingOf(() => toFirst?.())).text).toContain('the swarm no longer keeps release 1 of list.');
 });
 
 it('the plan of a rollback names the jobs that have run since', async () => {

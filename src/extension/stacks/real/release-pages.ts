@@ -3,6 +3,7 @@ import * as vscode from 'vscode';
 import { messageOf } from '../../../api/errors';
 import type { EngineClient } from '../../../client/engine-client';
 import type { ListedRelease } from '../../../deploy/list-releases';
+import { readHistories } from '../../../deploy/session';
 import { shownText } from '../../../formats/credentials';
 import { stackOf } from '../../../observation/observation';
 import { t } from '../../../views/model/l10n';
@@ -14,10 +15,9 @@ import { eachSecond } from '../../ui/each-second';
 import { notifyProgress } from '../../ui/notify';
 import type { StackCall } from '../call';
 import { releasesPage } from './model/releases-page';
-import { readSwarmAndSavedStates } from './release';
 import { rollBack } from './roll-back';
-import { onDidRecord } from './send';
 import { readSettingsByName } from './settings';
+import { onDidRecord, unpack } from './surface';
 
 export class ReleasePages implements vscode.Disposable {
   readonly #pages = new Map<string, ReleasePage>();
@@ -112,8 +112,8 @@ class ReleasePage {
 
   async #readAndDraw(): Promise<void> {
     this.#versions = this.#listVersions();
-    const result = await readSwarmAndSavedStates(this.#client, this.stack)
-      .then(({ cluster, saved }) => trials.run('listReleasesOfStack', cluster, this.stack, saved))
+    const result = await readHistories({ client: this.#client, unpack }, [this.stack])
+      .then(([history]) => (history ? trials.run('listReleases', history) : []))
       .catch(messageOf);
     if (this.#isClosed) return;
 
@@ -142,7 +142,7 @@ class ReleasePage {
     const { app, stack } = this;
     const apply = async () => {
       const settings = await readSettingsByName(app, stack);
-      await rollBack(app, { client: this.#client, stack, settings, goal: { to: { number, time } } });
+      await rollBack(app, { client: this.#client, stack, settings, to: { number, time } });
     };
 
     const key = `${number} ${time}`;

@@ -29,7 +29,8 @@ export function recordReleases(releases: readonly Partial<ReleaseRecord>[]): Con
       stack: 'shop',
       number: index + 1,
       time: '',
-      result: 'succeeded',
+      written: 'wholly',
+      verdict: 'good',
       ...release,
     });
     return { ID: Spec.Name, Version: { Index: 1 }, CreatedAt: '', UpdatedAt: '', Spec };

@@ -1,11 +1,11 @@
 // Lets a write that is sent at once survive the versions that the swarm raises by itself.
-import type { Service } from '../../../api';
-import { EngineClient } from '../../../client/engine-client';
-import type { TransportRequest, TransportResponse } from '../../../client/transport';
-import { refusalOf } from '../../../client/transport';
+import type { Service } from '../../api';
+import { EngineClient } from '../../client/engine-client';
+import type { TransportRequest, TransportResponse } from '../../client/transport';
+import { refusalOf } from '../../client/transport';
+import { stepOf } from '../../trials/run/prepared/prepare';
+import { ReadObjects } from '../../trials/run/prepared/read-objects';
 import { sendStep, staleVersion } from './apply';
-import { stepOf } from './prepare';
-import { ReadObjects } from './read-objects';
 
 /**
  * Returns a client that repeats an update if only the object's version has changed since the client read it. A node's

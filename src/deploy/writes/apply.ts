@@ -1,12 +1,12 @@
 // Sends a prepared change. It fills in only the IDs of new objects, and the newer version of an unchanged spec.
-import type { EngineClient } from '../../../client/engine-client';
-import { isRefusal, refusalOf } from '../../../client/transport';
-import { createdID } from '../forecast/requests';
+import type { EngineClient } from '../../client/engine-client';
+import { isRefusal, refusalOf } from '../../client/transport';
+import { createdID } from '../../trials/run/forecast/requests';
+import { isPlainObject } from '../../trials/run/prepared/edits';
+import { readObject } from '../../trials/run/prepared/objects';
+import type { PreparedChange, Step } from '../../trials/run/prepared/prepare';
 import type { Conflict } from './conflicts';
 import { conflictOf, conflictsOf, readSubject } from './conflicts';
-import { isPlainObject } from './edits';
-import { readObject } from './objects';
-import type { PreparedChange, Step } from './prepare';
 
 export interface SentStep extends Step {
   readonly id: string;
@@ -29,10 +29,12 @@ export interface AppliedChange<T = unknown> {
 export interface ApplyOptions {
   /** Stops at the first refusal, as `docker stack deploy` does. Otherwise only a refused creation stops the change. */
   readonly stopsAtRefusal?: boolean;
+  /** The change's steps in another order. */
+  readonly steps?: readonly Step[];
   readonly signal?: AbortSignal;
   readonly onStep?: ((step: Step) => void) | undefined;
-  /** Runs before each step, and may abort `signal` to keep the step from being sent. */
-  readonly beforeStep?: (step: Step) => Promise<void>;
+  /** Runs before each step. If it returns false, neither that step nor a later one is sent. */
+  readonly mayProceed?: (step: Step) => Promise<boolean>;
   readonly afterStep?: (step: SentStep) => void;
   /** Waits for a moment, in which stopped tasks may leave their networks. */
   readonly pause: () => Promise<unknown>;
@@ -61,13 +63,26 @@ export async function applyChange<T>(
   options: ApplyOptions,
 ): Promise<AppliedChange<T>> {
   const conflicts = await conflictsOf(client, change);
+  if (conflicts.length === 0) return sendSteps(client, change, options);
+  return { result: change.result, sent: [], failed: [], unsent: change.steps, conflicts };
+}
+
+/** Sends the steps in order, each only while its object has the spec that it rests on. It never throws. */
+export async function sendSteps<T>(
+  client: EngineClient,
+  change: PreparedChange<T>,
+  options: ApplyOptions,
+): Promise<AppliedChange<T>> {
+  const conflicts: Conflict[] = [];
   const sent: SentStep[] = [];
   const failed: { step: Step; error: unknown }[] = [];
   const ids = new Map<string, string>();
+  const positions = new Map(change.steps.map((step, index) => [step, index]));
+  const { steps = change.steps } = options;
 
-  for (const [index, step] of change.steps.entries()) {
-    if (conflicts.length === 0 && !options.signal?.aborted) await options.beforeStep?.(step);
+  for (const step of steps) {
     if (conflicts.length > 0 || options.signal?.aborted) break;
+    if ((await options.mayProceed?.(step)) === false || options.signal?.aborted) break;
 
     const request = { ...step.request, body: withIDs(step.request.body, ids) };
     const stopsTasks = sent.some(({ kind }) => kind === 'services');
@@ -77,7 +92,7 @@ export async function applyChange<T>(
       if ('now' in outcome) conflicts.push(outcome);
       else {
         sent.push(outcome);
-        ids.set(createdID(index), outcome.id);
+        ids.set(createdID(positions.get(step) ?? 0), outcome.id);
         options.afterStep?.(outcome);
       }
     } catch (error) {
@@ -86,7 +101,7 @@ export async function applyChange<T>(
     }
   }
 
-  const unsent = change.steps.slice(sent.length + failed.length);
+  const unsent = steps.slice(sent.length + failed.length);
   return { result: withIDs(change.result, ids) as T, sent, failed, unsent, conflicts };
 }
 

@@ -1,13 +1,13 @@
 // Finds out whether the specs that a prepared change rests on still hold.
-import type { Node, Service } from '../../../api';
-import type { EngineClient } from '../../../client/engine-client';
-import type { ClusterView } from '../../../stack/checks';
-import { stackLabel } from '../../../stack/convert/namespace';
-import { isRollback } from '../forecast/requests';
-import { isSameValue } from './edits';
-import type { StoredObject } from './objects';
-import { objectNamed, readObject, storedObject } from './objects';
-import type { PreparedChange, Step } from './prepare';
+import type { Node, Service } from '../../api';
+import type { EngineClient } from '../../client/engine-client';
+import type { ClusterView } from '../../stack/checks';
+import { stackLabel } from '../../stack/convert/namespace';
+import { isRollback } from '../../trials/run/forecast/requests';
+import { isSameValue } from '../../trials/run/prepared/edits';
+import type { StoredObject } from '../../trials/run/prepared/objects';
+import { objectNamed, readObject, storedObject } from '../../trials/run/prepared/objects';
+import type { PreparedChange, Step } from '../../trials/run/prepared/prepare';
 
 /** An object that was created, changed or removed after the change was prepared. */
 export interface Conflict {

@@ -1,8 +1,8 @@
 import { afterAll, expect, it } from 'vitest';
-import { EngineClient } from '../../../client/engine-client';
-import type { TransportRequest } from '../../../client/transport';
-import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
-import { TrialCluster } from '../../copy/trial-cluster';
+import { EngineClient } from '../../client/engine-client';
+import type { TransportRequest } from '../../client/transport';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { TrialCluster } from '../../trials/copy/trial-cluster';
 import { followVersions } from './follow-versions';
 
 const trial = await TrialCluster.open({ host: nodeTimers });

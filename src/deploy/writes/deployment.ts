@@ -1,12 +1,12 @@
-import type { Service, ServiceSpec } from '../../../api';
-import type { EngineClient } from '../../../client/engine-client';
-import type { ComposeConfig } from '../../../stack/compose/types';
-import { stackLabel } from '../../../stack/convert/namespace';
-import type { DeployedService, DeployOptions, StackHost } from '../../../stack/deploy/deploy';
-import { deployStack } from '../../../stack/deploy/deploy';
-import { withImageOf } from '../../../stack/deploy/image';
-import type { PreparedChange, Step } from './prepare';
-import { prepareChange } from './prepare';
+import type { Service, ServiceSpec } from '../../api';
+import type { EngineClient } from '../../client/engine-client';
+import type { ComposeConfig } from '../../stack/compose/types';
+import { stackLabel } from '../../stack/convert/namespace';
+import type { DeployedService, DeployOptions, StackHost } from '../../stack/deploy/deploy';
+import { deployStack } from '../../stack/deploy/deploy';
+import { withImageOf } from '../../stack/deploy/image';
+import type { PreparedChange, Step } from '../../trials/run/prepared/prepare';
+import { prepareChange } from '../../trials/run/prepared/prepare';
 
 export interface DeploymentInputs extends Pick<DeployOptions, 'stack' | 'prune' | 'createsFolders' | 'registryAuth'> {
   readonly config: ComposeConfig;

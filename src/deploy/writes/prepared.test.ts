@@ -1,12 +1,12 @@
 import { afterAll, expect, it } from 'vitest';
-import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
-import { loadStack, stackLabel } from '../../../stack';
-import { TrialCluster } from '../../copy/trial-cluster';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { loadStack, stackLabel } from '../../stack';
+import { TrialCluster } from '../../trials/copy/trial-cluster';
+import { repeatEdit, revertEdit } from '../../trials/run/prepared/edits';
+import type { PreparedChange } from '../../trials/run/prepared/prepare';
+import { prepareChange } from '../../trials/run/prepared/prepare';
 import { applyChange } from './apply';
 import { prepareDeployment } from './deployment';
-import { repeatEdit, revertEdit } from './edits';
-import type { PreparedChange } from './prepare';
-import { prepareChange } from './prepare';
 import { revertSteps } from './revert';
 
 const trial = await TrialCluster.open({ host: nodeTimers });

@@ -1,9 +1,9 @@
 // Takes back what a change did, and keeps what others have done since.
-import type { ServiceSpec } from '../../../api';
-import type { EngineClient } from '../../../client/engine-client';
+import type { ServiceSpec } from '../../api';
+import type { EngineClient } from '../../client/engine-client';
+import { isSameValue, revertEdit } from '../../trials/run/prepared/edits';
+import { objectNamed, readObject } from '../../trials/run/prepared/objects';
 import type { SentStep } from './apply';
-import { isSameValue, revertEdit } from './edits';
-import { objectNamed, readObject } from './objects';
 
 /** Reverts the steps, the last one first. Returns the IDs of the services that it updates or creates again. */
 export async function revertSteps(client: EngineClient, sent: readonly SentStep[]): Promise<string[]> {

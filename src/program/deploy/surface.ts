@@ -1,0 +1,112 @@
+// Gives a run of `deploy` the command's machine, its question and its progress.
+import { memoize } from 'es-toolkit/function';
+import { readCommit } from '../../client/node/git/commit';
+import { planRollback } from '../../deploy/plan-rollback';
+import type { Rollback } from '../../deploy/rollback';
+import { isRollback } from '../../deploy/rollback';
+import type { Proposal, Question, RunEvent } from '../../deploy/run';
+import type { Surface } from '../../deploy/session';
+import { describeStep } from '../../deploy/writes/apply';
+import { english } from '../../formats/message';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import type { ReleaseRecord } from '../../stack/releases/record';
+import { describeRecord } from '../../stack/releases/words';
+import { withoutPrivateValues } from '../../stack/snapshot/private-values';
+import { readClusterForTrial } from '../../trials/connections/manager/read';
+import { SharedReading } from '../../trials/doctor/shared-reading';
+import type { JudgedPlan } from '../../trials/plan/plan';
+import { reportOfRelease } from '../../trials/report/of-release';
+import { ask } from '../ask';
+import { readProjectSilences } from '../doctor-project';
+import { waitWithProgress } from '../doctor-wait';
+import { isPassedOn } from '../passed-on';
+import { Progress } from '../plans/progress';
+import { UsageError } from '../usage';
+import { printEnding } from './endings';
+import type { Run } from './run';
+import { canAsk, printReport, swarmName, tell } from './run';
+
+export function makeSurface(run: Run, stackCount = 1): Surface {
+  const { client, values, gate, ignored, signal } = run;
+  const reading = stackCount > 1 ? new SharedReading(performance) : undefined;
+  const readSilences = memoize((stack: string) => readProjectSilences(stack, values));
+
+  function show(event: RunEvent): void {
+    if (event.kind === 'waiting') tell(english(event.reason));
+    if (event.kind === 'planned') printPlans(run, event.proposals);
+    if (event.kind === 'owned') run.owned.set(event.ownership.history.stack, event.ownership);
+    if (event.kind === 'step' && values.verbose) tell(describeStep(event.step));
+    if (event.kind === 'sent') tell(...event.applied.sent.flatMap(({ warnings }) => warnings));
+    if (event.kind === 'sent' && event.applied.sent.length > 0) reading?.forget();
+  }
+
+  return {
+    client,
+    readSwarm: readClusterForTrial,
+    readCommit: (folder, running) => readCommit(folder, process.cwd(), running),
+    planRollback: (release, facts) =>
+      new Progress(1).during(() => planRollback(release, facts, { host: nodeTimers }), 'Planning the rollback…'),
+    async wait({ stack, urls, ...request }) {
+      const judged = await waitWithProgress(client, stack, values, urls, {
+        ...request,
+        gate,
+        ignored,
+        reading,
+        progressDetail: values.quiet ? 'none' : values.verbose ? 'all' : 'brief',
+        isSilenced: async (problem) => (await readSilences(stack))(problem),
+      });
+      run.judgements.push(...judged.judgements);
+      return judged;
+    },
+    confirm: (question) => confirm(run, question),
+    progress: (_, work) => work({ signal, tell: show }),
+    report(ending) {
+      if (signal.aborted) return;
+
+      run.owned.delete(ending.stack);
+      printEnding(run, ending);
+    },
+  };
+}
+
+const describeTarget = (target: ReleaseRecord): string =>
+  target.number === 0 ? 'the time before its first release' : english(describeRecord(target));
+
+function printPlans(run: Run, proposals: readonly Proposal[]): void {
+  const plans = proposals.flatMap(({ plan }) => plan ?? []);
+  run.judgements.push(...plans.flatMap(({ judgements }) => judgements));
+
+  const release = proposals[0]?.release;
+  if (release && isRollback(release)) printReport(run, reportOfRollback(run, release, plans));
+  else printReport(run, reportOfRelease(plans, { basis: run.basis, isVerbose: run.values.verbose }));
+}
+
+function reportOfRollback(run: Run, release: Rollback, plans: readonly JudgedPlan[]) {
+  const { history, target } = release;
+  const known = { swarm: history.cluster, specs: target.services };
+  const shown = isPassedOn(run.values) ? withoutPrivateValues(plans, known) : plans;
+  const basis = { swarm: [`It returns to ${describeTarget(target)}.`], stacks: [] };
+  const report = reportOfRelease(shown, { basis, isVerbose: run.values.verbose });
+  return { ...report, title: `Plan for the rollback of stack ${history.stack}` };
+}
+
+/** Throws UsageError without a terminal. */
+async function confirm({ values }: Run, question: Question): Promise<boolean> {
+  if ('outdated' in question) {
+    const { found, message } = question.outdated;
+    tell(found.conflicts ? message : `${message} Planning again.`);
+    return !found.conflicts;
+  }
+  if (!canAsk(values)) throw new UsageError('deploy writes to the swarm. Without a terminal, agree with --yes');
+
+  const services = question.proposals.flatMap(({ plan }) => plan?.services ?? []);
+  tell(
+    ...services.flatMap(({ change, service }) => (change === 'remove' ? `This removes the service ${service}.` : [])),
+  );
+
+  const releases = question.proposals.map(({ release }) => release);
+  const stacks = releases.map(({ history }) => history.stack).join(', ');
+  const target = releases.find(isRollback)?.target;
+  const swarm = swarmName(values);
+  return ask(target ? `Return ${stacks} on ${swarm} to ${describeTarget(target)}?` : `Deploy ${stacks} to ${swarm}?`);
+}
