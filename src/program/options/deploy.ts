@@ -40,7 +40,7 @@ export const deploy = {
   },
   notes: [
     'It needs no docker command. The swarm, the name, the files and --prune come only from the command line or from swarmscope.yml. A failure or harm in the plan stops it before the first write. Without a terminal it needs --yes.',
-    'It records each release in the swarm, and then waits as doctor --wait does. The first failure stops the stacks that are not sent yet. A rollback is planned and awaited too, and never removes a volume. With --yes and without --to, it takes back only a release that has failed or is unfinished.',
+    'It records each release in the swarm, and then waits as doctor --wait does. The first failure stops the stacks that are not sent yet. A rollback is planned and awaited too, and never removes a volume. With --yes and without --to, it takes back only a release that has failed, and only while the stack is not well.',
     "The exit status is 1 if the plan stops the deployment, if you decline it, or if it fails or is replaced, even after a good rollback. It is 2 if something isn't stated, if the files or the swarm can't be read, or the result can't be checked.",
   ],
 } as const satisfies Command;

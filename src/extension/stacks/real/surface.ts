@@ -128,7 +128,7 @@ export class EditorSurface implements Surface {
     }
 
     const [proposal] = question.proposals;
-    if (!dialog || !proposal) return false;
+    if (!dialog || !proposal || this.#left.signal.aborted) return false;
 
     const change = await proposal.prepare();
     if (dialog.agreed && isEqual(dialog.agreed.release.state, proposal.release.state)) return true;
