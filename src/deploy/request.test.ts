@@ -139,6 +139,16 @@ stacks:
     expect((await settingsOf('@staging')).prune).toBeUndefined();
     expect((await settingsOf('@ other= c.yml')).prune).toBeUndefined();
   });
+
+  it.each([
+    ['@live shop= b.yml', true],
+    ['@live shop= -a.yml -b.yml -c.yml', true],
+    ['@live shop= -a.yml', undefined],
+    ['@live -b.yml', undefined],
+    ['@live other= -a.yml -b.yml', undefined],
+  ])('prune is stated only for a listed stack with all its files: %j gives %s', async (call, prune) => {
+    expect((await read(call, project)).settings.prune).toBe(prune);
+  });
 });
 
 it.each([

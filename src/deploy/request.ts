@@ -4,7 +4,7 @@ import type { ProjectDisk } from '../stack/project/disk';
 import { isInFolder } from '../stack/project/disk';
 import { nearestProjectFile } from '../stack/project/nearest-file';
 import type { ListedStack, ProjectFile } from '../stack/project/project-file';
-import { isExcluded } from '../stack/project/project-file';
+import { divideVariableFiles, isExcluded } from '../stack/project/project-file';
 import type { SwarmSettings } from '../stack/project/types';
 import { haveSameFiles, mainSwarm, unknownSwarm } from '../stack/project/types';
 
@@ -25,6 +25,8 @@ export interface StatedStack {
   readonly files: readonly [string, ...string[]];
   /** The files with its variables. A later one wins. */
   readonly variables: readonly string[];
+  /** The stated files of variables that this checkout lacks, because Git ignores them. */
+  readonly missingVariables?: readonly string[];
 }
 
 export interface Request {
@@ -52,7 +54,7 @@ export async function readRequest(args: Arguments, disk: ProjectDisk): Promise<R
   const project = await findProject(args, disk);
   const swarm = chooseSwarm(args, project);
   const stacks = chooseStacks(args, project, swarm);
-  return { settings: settingsOf(args, project, swarm), stacks };
+  return { settings: settingsOf(args, project, swarm, stacks), stacks };
 }
 
 /** The swarm of a project file that a command is about. */
@@ -74,13 +76,21 @@ export async function findStatedSwarm(args: Arguments, disk: ProjectDisk): Promi
     const name = chooseSwarm(args, project);
     if (name === undefined) return undefined;
 
-    swarm = { name, settings: settingsOf(args, project, name), stacks: [] };
-    return { ...swarm, stacks: chooseStacks(args, project, name) };
+    swarm = { name, settings: settingsOf(args, project, name, []), stacks: [] };
+    const stacks = chooseStacks(args, project, name);
+    return { name, settings: settingsOf(args, project, name, stacks), stacks };
   } catch (error) {
     if (isUnstated(error)) return swarm;
     if (typeof args.context === 'string' && project.swarms.size > 0) throw error;
     return undefined;
   }
+}
+
+/** Returns the contexts of a project's swarms, or none if one of them may be anywhere. Throws for a faulty file. */
+export async function listStatedContexts(folder: string, disk: ProjectDisk): Promise<string[]> {
+  const project = (await nearestProjectFile(folder, disk))?.file;
+  const contexts = listSwarms(project).map((swarm) => project?.swarms.get(swarm)?.context);
+  return contexts.every((context) => context !== undefined) ? contexts : [];
 }
 
 async function findProject(args: Arguments, disk: ProjectDisk): Promise<ProjectFile | undefined> {
@@ -96,10 +106,27 @@ async function findProject(args: Arguments, disk: ProjectDisk): Promise<ProjectF
 const listStacks = (project: ProjectFile | undefined): ListedStack[] =>
   project?.stacks.filter((stack) => !isExcluded(stack, project)) ?? [];
 
-/** A stranger's file must not make us send requests, so its addresses need the user to name the context. */
-function settingsOf({ context }: Arguments, project: ProjectFile | undefined, swarm = ''): SwarmSettings {
-  const settings = project?.swarms.get(swarm) ?? {};
-  return { ...settings, url: typeof context === 'string' ? settings.url : [] };
+const listSwarms = (project: ProjectFile | undefined): string[] =>
+  [...new Set([...listStacks(project).map(swarmOf), ...(project?.swarms.keys() ?? [])])].filter(
+    (swarm) => swarm !== unknownSwarm,
+  );
+
+/**
+ * A stranger's file must not make us send requests, so its addresses need the user to name the context. And `prune` is
+ * stated only for the listed stacks as a whole: with fewer files, it would remove the services of the others.
+ */
+function settingsOf(
+  { context }: Arguments,
+  project: ProjectFile | undefined,
+  swarm: string | undefined,
+  stacks: readonly StatedStack[],
+): SwarmSettings {
+  const { prune, url, ...settings } = project?.swarms.get(swarm ?? '') ?? {};
+  const here = listStacks(project).filter((entry) => swarmOf(entry) === swarm && entry.files.length > 0);
+  const isWhole = (stack: StatedStack) => here.some(({ name, files }) => name === stack.name && hasAll(stack, files));
+  const isPruneStated = prune === false || (stacks.length > 0 && stacks.every(isWhole));
+
+  return { ...settings, ...(isPruneStated && { prune }), url: typeof context === 'string' ? url : [] };
 }
 
 function chooseStacks(args: Arguments, project: ProjectFile | undefined, swarm: string | undefined): StatedStack[] {
@@ -110,10 +137,11 @@ function chooseStacks(args: Arguments, project: ProjectFile | undefined, swarm: 
     refuseEmptySwarm(project, swarm);
 
   const chosen = args.name === undefined ? chooseByPaths(args, here, project) : [chooseByName(args, here, listed)];
-  const present = (paths: readonly string[]) => paths.filter((path) => !project?.absent.has(path));
   return chosen.map(({ name = '', files: [first, ...overrides], variables }): StatedStack => {
     if (first === undefined) throw new Unstated('stacks', `nothing states the files of the stack ${name}`);
-    return { name, files: [first, ...overrides], variables: present([...(project?.variables ?? []), ...variables]) };
+
+    const stated = [...(project?.variables ?? []), ...variables];
+    return { name, files: [first, ...overrides], ...divideVariableFiles(stated, project?.absent) };
   });
 }
 
@@ -138,9 +166,7 @@ const swarmOf = ({ swarm = mainSwarm }: ListedStack): string => swarm;
 /** Returns the name that the project file has for the swarm, or undefined if the file doesn't concern it. */
 function chooseSwarm({ context, name, exactFiles, files }: Arguments, project: ProjectFile | undefined) {
   const listed = listStacks(project);
-  const swarms = [...new Set([...listed.map(swarmOf), ...(project?.swarms.keys() ?? [])])].filter(
-    (swarm) => swarm !== unknownSwarm,
-  );
+  const swarms = listSwarms(project);
   const [only = mainSwarm, another] = swarms;
   const statedContext = (swarm: string) => project?.swarms.get(swarm)?.context;
   const contexts = swarms.map((swarm) => statedContext(swarm) ?? swarm).join(', ');
@@ -178,7 +204,7 @@ function chooseSwarm({ context, name, exactFiles, files }: Arguments, project: P
   );
 }
 
-const hasAll = ({ files }: ListedStack, given: readonly string[]): boolean =>
+const hasAll = ({ files }: Pick<ListedStack, 'files'>, given: readonly string[]): boolean =>
   given.every((file) => files.includes(file));
 
 type Chosen = Pick<ListedStack, 'name' | 'files' | 'variables'>;

@@ -1,3 +1,4 @@
+import path from 'node:path';
 import { loadForDeployment } from '../deploy/load/load';
 import { english } from '../formats/message';
 import { escapeCiCommands, formatJson, oneLine } from '../formats/one-line';
@@ -11,6 +12,7 @@ import { readCluster } from '../stack/snapshot/read-swarm';
 import { isOwnDeployment } from '../trials/analysis/own-deployment';
 import { shownRefusal } from '../trials/plan/credentials';
 import { variablesCausingRefusal } from '../trials/plan/unset-variables';
+import { readStatedContexts } from './choose-swarm';
 import { clusterOf } from './chosen-cluster';
 import { openOneStack } from './open';
 import { printHelp } from './options/help';
@@ -40,7 +42,8 @@ export async function diff(args: readonly string[]): Promise<number> {
       const shown = values['show-values'] ? refusal : await outside.hiddenIn(shownRefusal(refusal), read);
       throw new Error(shown + (cause ? `\n${english(cause)}` : ''));
     }
-    const cluster = (await clusterOf(values)) ?? (await withSwarm({}, readCluster));
+    const statedContexts = await readStatedContexts(path.dirname(own.files[0]), 'read');
+    const cluster = (await clusterOf(values)) ?? (await withSwarm({ statedContexts }, readCluster));
     const name = stack ?? (await guessName(written, own, projectDisk));
     const isOwn = isOwnDeployment({ opened: own, stack: name }, { cluster });
     const loaded = withVersions(written, isOwn ? await chooseVersions({ ...deployable, stack: name, cluster }) : []);

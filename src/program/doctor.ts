@@ -54,10 +54,11 @@ import type { OptionValues } from './options/read';
 import { readCommandLine } from './options/read';
 import { lineWidth, paletteOf } from './palette';
 import { isPassedOn } from './passed-on';
+import type { SwarmLocation } from './real-swarm';
 import { withSwarm, withWritableSwarm } from './real-swarm';
 import { catchFailure, isUsageError, printError, UsageError } from './usage';
 
-type Values = OptionValues<'doctor'>;
+type Values = OptionValues<'doctor'> & SwarmLocation;
 
 const printers = {
   text(judged: JudgedSwarm) {
@@ -69,7 +70,8 @@ const printers = {
 };
 
 export async function doctor(args: readonly string[]): Promise<number> {
-  const { values, positionals } = readCommandLine('doctor', args);
+  const { values: options, positionals } = readCommandLine('doctor', args);
+  const values = { ...options, namesSwarm: true };
   if (values.help) return printHelp('doctor');
 
   const print = printers[values.format];

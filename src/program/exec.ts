@@ -35,8 +35,10 @@ export async function exec(args: readonly string[], streams: StandardStreams = p
   if (!target || others.length > 0 || command.length === 0)
     throw new UsageError('give one service, then -- and the command, as in: swarmscope exec shop_web -- sh');
 
+  // A script that has named the swarm itself gets only the command's output.
+  const namesSwarm = (values.context ?? values.host) === undefined || streams.stderr.isTTY === true;
   try {
-    return await withWritableSwarm(values, async (swarm, engines) => {
+    return await withWritableSwarm({ ...values, namesSwarm }, async (swarm, engines) => {
       const { container, node } = await findTask(swarm, target);
       const engine = await engines.engineOf(node);
       if (!engine.client) throw new Error(english(engine.reason));

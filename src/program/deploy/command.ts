@@ -88,8 +88,12 @@ function withRun(given: Values, { context, ...settings }: SwarmSettings, act: (r
   const options = { values, gate, settings: own, ignored: readIgnoredCodes(values.ignore), judgements: [] };
 
   const stop = new AbortController();
-  return withWritableSwarm(values, (client) =>
-    runUntilSignal({ ...options, client, signal: stop.signal, owned: new Map(), printed: new Set() }, stop, act),
+  const place = { ...given, statedContexts: context === undefined ? [] : [context] };
+  return withWritableSwarm(
+    place,
+    (client) =>
+      runUntilSignal({ ...options, client, signal: stop.signal, owned: new Map(), printed: new Set() }, stop, act),
+    'deploy',
   );
 }
 

@@ -8,7 +8,7 @@ import { splitWords } from '../../formats/words';
 import { registryModes } from '../../simulation/engine/config';
 import { eras } from '../../simulation/network/eras/era';
 import { engineOf, stackArguments } from '../arguments';
-import { endpointOf } from '../real-swarm';
+import { chooseSwarm } from '../choose-swarm';
 import { folderWith, run } from '../testing/run';
 import { completionScripts } from './completion';
 import { printHelp } from './help';
@@ -81,11 +81,11 @@ it('an empty --host or --context is refused', async () => {
   vi.stubEnv('DOCKER_HOST', 'unix:///other.sock');
   onTestFinished(() => void vi.unstubAllEnvs());
   // This only looks the address up, and connects to nothing.
-  const lookUp = ([host]: string[]) => endpointOf({ host }).then(() => 0);
+  const lookUp = ([host]: string[]) => chooseSwarm({ host }, 'read').then(() => 0);
 
   expect((await run(lookUp, 'unix:///given.sock')).err).toBe('');
-  for (const host of ['', ' ']) await expect(endpointOf({ host })).rejects.toThrow('--host is empty');
-  await expect(endpointOf({ context: '' })).rejects.toThrow(/--context is empty.*other\.sock/);
+  for (const host of ['', ' ']) await expect(chooseSwarm({ host }, 'read')).rejects.toThrow('--host is empty');
+  await expect(chooseSwarm({ context: '' }, 'read')).rejects.toThrow(/--context is empty.*other\.sock/);
 });
 
 it.runIf(process.platform === 'linux').each([

@@ -2,7 +2,11 @@
 import { defaultProfile, profileNames } from '../../api/profile';
 
 export const runningSwarm = {
-  context: { group: 'swarm', value: 'NAME', text: 'Docker context of a manager (default: the one that docker uses)' },
+  context: {
+    group: 'swarm',
+    value: 'NAME',
+    text: 'Docker context of a manager (default: that of swarmscope.yml, or of docker)',
+  },
   host: { group: 'swarm', value: 'ADDRESS', text: 'Address of a manager: unix://, tcp://, https:// or ssh://' },
 } as const;
 

@@ -149,9 +149,19 @@ async function chooseByFiles(group: FileGroup, name: string | undefined, finder:
   const owners = withFiles.length > 0 ? withFiles : named.slice(0, 1);
 
   if (owners.length === 0) {
-    const variables = project?.variables ?? [];
+    const { variables = [], missingVariables } = project ?? {};
     const naming = { name: name ?? guessedName, isNameGuessed: name === undefined };
-    const stack = { ...naming, files, variables, project, swarm, isExact, isNamed: true, isUnlisted: true };
+    const stack = {
+      ...naming,
+      files,
+      variables,
+      missingVariables,
+      project,
+      swarm,
+      isExact,
+      isNamed: true,
+      isUnlisted: true,
+    };
     return [{ stack, inPlaceOf: listed.filter((other) => subjectOf(other.files[0]) === subjectOf(first)) }];
   }
 
@@ -159,6 +169,8 @@ async function chooseByFiles(group: FileGroup, name: string | undefined, finder:
     const isPart = !isExact && overrides.length === 0 && owner.files.includes(first);
     const isOverride = isPart && owner.files.length === 2 && owner.files[1] === first;
     const isSearched = owner.evidence !== undefined && owner.evidence.level !== 'stated';
+    const isWhole = isPart || owner.files.every((file) => files.includes(file));
+    const isOtherStack = !isWhole || (name ?? owner.name) !== owner.name;
     return {
       stack: {
         ...renamed(owner, name),
@@ -167,6 +179,7 @@ async function chooseByFiles(group: FileGroup, name: string | undefined, finder:
         swarm: owner.swarm ?? (project?.listsStacks ? undefined : swarm),
         isExact,
         isNamed: true,
+        ...(isOtherStack && owner.evidence.isOwnDeployment && { prunes: false }),
         ...(isOverride && isSearched && { isBaseAssumed: true }),
       },
       inPlaceOf: [owner],

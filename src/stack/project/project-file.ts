@@ -134,6 +134,13 @@ async function checkFiles(named: readonly NamedFile[], root: string, disk: Proje
   return absent;
 }
 
+/** Divides the stated files of variables into those that the checkout has, and those that it lacks. */
+export function divideVariableFiles(stated: readonly string[], absent: ProjectFile['absent'] = new Set()) {
+  const missingVariables = stated.filter((path) => absent.has(path));
+  const variables = stated.filter((path) => !absent.has(path));
+  return { variables, ...(missingVariables.length > 0 && { missingVariables }) };
+}
+
 /** A swarm has one stack of each name. */
 function findNamesakes(stacks: readonly ListedStack[]): ReadProblem[] {
   const placed = stacks.filter(({ swarm }) => swarm !== unknownSwarm);

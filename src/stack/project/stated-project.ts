@@ -4,7 +4,7 @@ import { isInFolder } from './disk';
 import type { FoundStacks } from './find-stacks';
 import { nameFromPath } from './names';
 import type { ListedStack, ProjectFile } from './project-file';
-import { isExcluded, ProjectFileError, placeInProjectFile } from './project-file';
+import { divideVariableFiles, isExcluded, ProjectFileError, placeInProjectFile } from './project-file';
 import type { LeftOut, Project, ProjectStack } from './types';
 import { haveSameFiles, inProjectOrder, mainSwarm } from './types';
 
@@ -14,10 +14,12 @@ export function applyProjectFile(root: string, file: ProjectFile, searched: Foun
   const listsStacks = file.stacks.length > 0;
   const listed = listsStacks ? file.stacks.map((entry) => readEntry(entry, file, searched)) : searched.stacks;
 
-  const present = (paths: readonly string[]) => paths.filter((named) => !absent.has(named));
   const stacks = addUnsure(listed, file, searched)
     .filter((stack) => !isExcluded(stack, file))
-    .map((stack) => ({ ...followSettings(stack, file), variables: present([...file.variables, ...stack.variables]) }));
+    .map((stack) => ({
+      ...followSettings(stack, file),
+      ...divideVariableFiles([...file.variables, ...stack.variables], absent),
+    }));
 
   const used = [cluster, images, ...stacks.flatMap(({ files }) => files)].filter((one) => one !== undefined);
   const isUsed = (entry: LeftOut) =>
@@ -36,7 +38,7 @@ export function applyProjectFile(root: string, file: ProjectFile, searched: Foun
     leftOut: leftOut.filter((entry) => !isUsed(entry)),
     files: searched.files,
     copies,
-    variables: present(file.variables),
+    ...divideVariableFiles(file.variables, absent),
     cluster,
     images,
     ignore: ignore.map(({ code, place }) => ({ code, place: placeInProjectFile(file, place) })),

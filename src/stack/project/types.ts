@@ -36,6 +36,8 @@ export interface ProjectStack {
   readonly files: readonly [string, ...string[]];
   /** The files with its variables: the project's, then its own, which wins. */
   readonly variables: readonly string[];
+  /** The stated files of variables that this checkout lacks, because Git ignores them. */
+  readonly missingVariables?: readonly string[] | undefined;
   /** The name of its swarm. The stacks of the main swarm, and the unsure ones, have none. */
   readonly swarm?: string | undefined;
 }
@@ -108,6 +110,7 @@ export interface Project {
   readonly file?: string;
   /** True if the project file lists the stacks, so that it states their names and swarms. */
   readonly listsStacks?: boolean;
+  readonly missingVariables?: ProjectStack['missingVariables'];
   /** The stacks in the folder that was asked for, also the unsure ones. */
   readonly stacks: readonly ProjectStack[];
   /** The project file's stacks outside that folder. */
