@@ -1,4 +1,5 @@
-import { statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
+import { attempt } from '../api/errors';
 import { escapeCiCommands } from '../formats/one-line';
 import { quoteIfNeeded } from '../formats/words';
 import { stackLabel } from '../stack';
@@ -12,7 +13,7 @@ import { printHelp } from './options/help';
 import { readCommandLine } from './options/read';
 import { withSwarm } from './real-swarm';
 import { catchFailure, printError } from './usage';
-import { writeAtomically } from './write-atomically';
+import { createAtomically, writeAtomically } from './write-atomically';
 
 export async function exportCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = readCommandLine('export', args);
@@ -37,15 +38,19 @@ export async function exportCommand(args: readonly string[]): Promise<number> {
 
 type Variables = ExportedFile['variables'];
 
-/** Writes the known values beside a stack file, and returns the name of their file. A pipe or a device gets none. */
+/**
+ * Writes the known values beside a stack file, and returns the name of their file. A pipe or a device gets none. The
+ * user hasn't named that file, so it throws if the file exists with other contents.
+ */
 async function saveVariables(variables: Variables, output = '-'): Promise<string | undefined> {
   const text = formatVariables(variables);
   if (text === '' || output === '-' || statSync(output, { throwIfNoEntry: false })?.isFile() === false)
     return undefined;
 
   const file = `${output}.env`;
-  await writeAtomically(file, text, 0o600);
-  return file;
+  if ((await createAtomically(file, text, 0o600)) || attempt(() => readFileSync(file, 'utf8')) === text) return file;
+
+  throw new Error(`${file} exists with other values, so nothing was written. Remove it, or give -o another name`);
 }
 
 function describeVariables(variables: Variables, saved: string | undefined): string[] {

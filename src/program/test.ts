@@ -11,7 +11,7 @@ import type { ClusterView } from '../stack/checks';
 import { readLesson } from '../trials/exercises/lesson/read-lesson';
 import { readScenario } from '../trials/exercises/scenario/read-scenario';
 import type { ScenarioResult } from '../trials/exercises/scenario/report';
-import { junitReport, textReport } from '../trials/exercises/scenario/report';
+import { isUndecided, junitReport, textReport } from '../trials/exercises/scenario/report';
 import type { RunOptions } from '../trials/exercises/scenario/run-scenario';
 import { runTest } from '../trials/exercises/scenario/run-scenario';
 import { engineOf } from './arguments';
@@ -60,7 +60,10 @@ export async function test(args: readonly string[]): Promise<number> {
     process.stdout.write(textReport(results));
   }
   if (results.some(({ problems }) => problems.length > 0)) return 2;
-  return results.some(({ tests }) => tests.some(({ failure }) => failure)) ? 1 : 0;
+
+  const all = results.flatMap(({ tests }) => tests);
+  if (all.some(({ failure }) => failure)) return 1;
+  return all.some(isUndecided) ? 2 : 0;
 }
 
 async function runFile(

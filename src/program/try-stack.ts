@@ -37,6 +37,7 @@ import type { trial } from './options/shared';
 import { OutsideFiles } from './outside-files';
 import { lineWidth } from './palette';
 import { swarmSentences } from './plans/basis';
+import { describeSentLogins } from './plans/logins';
 import { Progress } from './plans/progress';
 import { describeRunningReleases, readCommitFor } from './plans/releases';
 import { shownPath, swarmNote, withProjectCluster } from './project';
@@ -168,6 +169,7 @@ export async function tryOpened(
   const copy = { cluster, nodeCount, profile: profileOf(request), comparison: change?.base.title };
   const swarm = await swarmSentences(withProjectCluster(values, project), copy);
   swarm.push(...describeRunningReleases(result.plans, cluster));
+  if (more.withRegistryAuth && cluster) swarm.push(...(await describeSentLogins(completed)));
   if (edits?.commit) swarm.push(`Your uncommitted edits were also tried on a swarm that runs HEAD (${edits.commit}).`);
 
   return {

@@ -4,6 +4,7 @@ import { formatMessage } from '../../formats/message';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { ParsedScenario } from '../../trials/exercises/scenario/read-scenario';
 import { readScenario } from '../../trials/exercises/scenario/read-scenario';
+import { isUndecided } from '../../trials/exercises/scenario/report';
 import type { TestResult } from '../../trials/exercises/scenario/run-scenario';
 import { t } from '../../views/model/l10n';
 import { trials } from '../thread/trials';
@@ -75,6 +76,10 @@ async function runOne(
   const questions = result.notChecked?.map((question) => formatMessage(question, t)) ?? [];
   for (const line of [resultText(result), ...questions]) run.appendOutput(`${line}\r\n`, undefined, item);
   const took = performance.now() - began;
+  if (isUndecided(result)) {
+    run.errored(item, new vscode.TestMessage(t('Not checked: {0}', questions.join(' '))), took);
+    return;
+  }
   if (!result.failure) {
     run.passed(item, took);
     return;
@@ -84,8 +89,10 @@ async function runOne(
   run.failed(item, message, took);
 }
 
-function resultText({ name, took, failure }: TestResult): string {
+function resultText(result: TestResult): string {
+  const { name, took, failure } = result;
   const time = (milliseconds: number) => formatDuration(Math.round(milliseconds / 100) * 1e8);
+  if (isUndecided(result)) return t('{0}: not checked, because it passes only with a stand-in', name);
   if (!failure) return t('{0}: passed after {1} (simulated time)', name, time(took));
   return t('{0}: failed at {1} (simulated time): {2}', name, time(failure.at), failure.message);
 }

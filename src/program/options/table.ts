@@ -321,7 +321,7 @@ export const commands = {
     },
     notes: [
       "Scenarios (*.swarmtest.yml) deploy, scale, update and break your stacks. With --cluster, --context or --host, they run on copies of that swarm instead of the scenario's swarm. Lessons (*.md) are tested by running their commands, on their own swarm and engine.",
-      "The exit status is 1 if a test fails, and 2 if a file can't be read.",
+      "The exit status is 1 if a test fails. It is 2 if a file can't be read, or if a test passes only with a stand-in.",
     ],
   },
 
@@ -551,7 +551,7 @@ export const commands = {
     takes: 'name',
     options: { ...shared.runningOrSavedSwarm, output: shared.output, 'show-values': shared.showValues },
     notes: [
-      "Without STACK, the command exports the swarm's only stack, or all services if the swarm has no stacks. Deploying the file changes nothing. Settings that a stack file can't express are listed. The swarm is only read. Images keep their digests. Values that a snapshot hides become required variables, unless you give --show-values. With -o FILE, their values go into FILE.env.",
+      "Without STACK, the command exports the swarm's only stack, or all services if the swarm has no stacks. Deploying the file changes nothing. Settings that a stack file can't express are listed. The swarm is only read. Images keep their digests. Values that a snapshot hides become required variables, unless you give --show-values. With -o FILE, their values go into FILE.env, which is never overwritten.",
     ],
   },
 

@@ -21,6 +21,17 @@ export interface ScenarioResult {
   readonly problems: readonly (Line & { readonly message: string })[];
 }
 
+type Test = ScenarioResult['tests'][number];
+
+/** A test that passes only with a stand-in in place of a service has neither passed nor failed. */
+export const isUndecided = ({ failure, notChecked = [] }: { failure?: unknown; notChecked?: readonly unknown[] }) =>
+  !failure && notChecked.length > 0;
+
+function describeOutcome(test: Test): string {
+  if (test.failure) return 'FAILED';
+  return isUndecided(test) ? 'UNSURE' : 'ok    ';
+}
+
 const durationText = (milliseconds: number) => formatDuration(Math.round(milliseconds / 100) * 1e8);
 
 /** Formats results as text: a line for each test, each failure with its position, and the totals. */
@@ -29,8 +40,9 @@ export function textReport(results: readonly ScenarioResult[]): string {
   for (const { file, tests, problems } of oneLineIn(results)) {
     lines.push(file);
     for (const { line, column, message } of problems) lines.push(`  ${file}:${line}:${column}: ${message}`);
-    for (const { name, took, failure, notChecked = [] } of tests) {
-      lines.push(`  ${failure ? 'FAILED' : 'ok    '} ${name}  (${durationText(took)} of the swarm's time)`);
+    for (const test of tests) {
+      const { name, took, failure, notChecked = [] } = test;
+      lines.push(`  ${describeOutcome(test)} ${name}  (${durationText(took)} of the swarm's time)`);
       if (failure)
         lines.push(
           `         ${file}:${failure.line}:${failure.column}: at ${durationText(failure.at)}: ${failure.message}`,
@@ -41,15 +53,20 @@ export function textReport(results: readonly ScenarioResult[]): string {
   const all = results.flatMap(({ tests }) => tests);
   const failed =
     all.filter(({ failure }) => failure).length + results.filter(({ problems }) => problems.length > 0).length;
-  lines.push('', `${all.filter(({ failure }) => !failure).length} passed, ${failed} failed`, '');
+  const undecided = all.filter(isUndecided).length;
+  const passed = all.filter(({ failure }) => !failure).length - undecided;
+  lines.push('', `${passed} passed, ${failed} failed${undecided > 0 ? `, ${undecided} not checked` : ''}`, '');
   return escapeCiCommands(lines.join('\n'));
 }
 
 /** Formats results as JUnit XML. Times are seconds of the swarm's clock. */
 export function junitReport(results: readonly ScenarioResult[]): string {
   const suites = results.map(({ file, tests, problems }) => {
-    const cases = tests.map(({ name, line, took, failure }) => {
+    const cases = tests.map((test) => {
+      const { name, line, took, failure, notChecked = [] } = test;
       const head = `    <testcase classname="${escapeXml(file)}" name="${escapeXml(name)}" file="${escapeXml(file)}" line="${line}" time="${took / 1000}"`;
+      if (isUndecided(test))
+        return `${head}>\n      <error message="not checked: it passes only with a stand-in">${escapeXml(notChecked.join('\n'))}</error>\n    </testcase>`;
       if (!failure) return `${head}/>`;
       const where = `${file}:${failure.line}:${failure.column}`;
       return `${head}>\n      <failure message="${escapeXml(failure.message)}">${escapeXml(`${where}: ${failure.message}`)}</failure>\n    </testcase>`;
@@ -59,7 +76,7 @@ export function junitReport(results: readonly ScenarioResult[]): string {
         `    <testcase classname="${escapeXml(file)}" name="the file can be read">\n      <error message="${escapeXml(message)}">${escapeXml(`${file}:${line}:${column}: ${message}`)}</error>\n    </testcase>`,
     );
     const failures = tests.filter(({ failure }) => failure).length;
-    const counts = `tests="${tests.length + problems.length}" failures="${failures}" errors="${problems.length}"`;
+    const counts = `tests="${tests.length + problems.length}" failures="${failures}" errors="${problems.length + tests.filter(isUndecided).length}"`;
     return [`  <testsuite name="${escapeXml(file)}" ${counts}>`, ...errors, ...cases, '  </testsuite>'].join('\n');
   });
   return `<?xml version="1.0" encoding="UTF-8"?>\n<testsuites>\n${suites.join('\n')}\n</testsuites>\n`;

@@ -203,4 +203,11 @@ describe('running a scenario file', () => {
     expect(junitReport(results)).toContain('<failure message="1 task &lt; 2">s.yml:7:3: 1 task &lt; 2</failure>');
     expect(junitReport(results)).toContain('name="a &quot;b&quot;"');
   });
+
+  it('a test that passes only with a stand-in counts as passed in no format', () => {
+    const tests = [{ name: 'calm', line: 2, column: 1, took: 1000, notChecked: ['We assume that web starts.'] }];
+    const results = [{ file: 's.yml', problems: [], tests }];
+    expect(textReport(results)).toMatch(/UNSURE calm.*0 passed, 0 failed, 1 not checked/s);
+    expect(junitReport(results)).toMatch(/errors="1".*<error .*>We assume that web starts/s);
+  });
 });
