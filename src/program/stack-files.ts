@@ -9,7 +9,9 @@ import type { ClusterView } from '../stack/checks';
 import { readCluster } from '../stack/checks/cluster/read-cluster';
 import type { OnUnset } from '../stack/compose/dotenv';
 import { parseDotEnv } from '../stack/compose/dotenv';
-import { lookupIn } from '../stack/compose/template';
+import type { VariableOrigins } from '../stack/compose/origins';
+import { asOtherUser, isSystemVariable } from '../stack/compose/origins';
+import { lookupIn, withoutEmpty } from '../stack/compose/template';
 import type { StackFiles } from '../stack/deploy/read';
 import { checkImagesFile } from '../trials/analysis/settings';
 import { maxMegabytes, readFileUpTo } from './read-limited';
@@ -28,15 +30,35 @@ export const variablesOf = ({ variables: file }: { readonly variables?: string }
   withProjectVariables(environment(), file === undefined ? [] : [file], read);
 
 /** Adds the variables of a project's files to those of `variablesOf`, which win. Throws if a file can't be read. */
-export function withProjectVariables(
-  given: Variables,
-  files: readonly string[] = [],
-  read = readFileUpTo,
-  onUnset?: OnUnset,
-): Record<string, string> {
-  const own: Record<string, string> = {};
-  for (const file of files) Object.assign(own, readEnvFile(file, { ...own, ...given }, read, onUnset));
-  return { ...own, ...given };
+export const withProjectVariables = (given: Variables, files: readonly string[] = [], read = readFileUpTo) =>
+  addFiles(given, files, { shell: environment(), read });
+
+interface Reading {
+  readonly shell: Variables;
+  readonly read: typeof readFileUpTo;
+  readonly onUnset?: OnUnset;
+  /** True if a file's value wins over the shell's. Nobody has chosen the system's values, so they lose by default. */
+  readonly fileWins?: (name: string) => boolean;
+}
+
+const ignoreUnset: OnUnset = () => {};
+
+function addFiles(given: Variables, files: readonly string[], reading: Reading): Record<string, string> {
+  const { shell, read, onUnset, fileWins = isSystemVariable } = reading;
+  function readAll(known: Variables, report: OnUnset | undefined): Variables {
+    const own: Record<string, string> = {};
+    for (const file of files) Object.assign(own, readEnvFile(file, { ...own, ...known }, read, report));
+    return own;
+  }
+
+  const own = readAll(given, onUnset);
+  const isOfShell = (name: string) => Object.hasOwn(shell, name) && given[name] === shell[name];
+  const winners = Object.entries(withoutEmpty(own)).filter(([name]) => isOfShell(name) && fileWins(name));
+  if (winners.length === 0) return { ...own, ...given };
+
+  // Other values of the files may refer to the winners.
+  const known = { ...given, ...Object.fromEntries(winners) };
+  return { ...readAll(known, ignoreUnset), ...known };
 }
 
 type WithVariableFiles = { readonly variables: readonly string[] };
@@ -60,10 +82,27 @@ export class VariableFiles {
 
   /** Returns the names of the variables whose values lack a part. */
   readonly cutOf = ({ variables }: WithVariableFiles): string[] =>
-    findCutVariables(environment(), (shell, onUnset) => {
-      const given = withProjectVariables(shell, this.#ofOption, this.#read, onUnset);
-      return withProjectVariables(given, variables, this.#read, onUnset);
-    });
+    findCutVariables(environment(), (shell, onUnset) => this.#combine(variables, { shell, onUnset }));
+
+  originsOf({ variables }: WithVariableFiles, shownPath: (file: string) => string): VariableOrigins {
+    const shell = environment();
+    const values = this.valuesOf({ variables });
+
+    const files: Record<string, string> = {};
+    for (const file of [...variables, ...this.#ofOption]) {
+      const own = readEnvFile(file, values, this.#read, ignoreUnset);
+      const isOwn = (name: string) => values[name] !== shell[name] || values[name] === own[name];
+      for (const name of Object.keys(own).filter(isOwn)) files[name] = shownPath(resolve(file));
+    }
+
+    const asStated = this.#combine(variables, { shell, fileWins: () => true });
+    return { values, files, asStated, elsewhere: this.#combine(variables, { shell: asOtherUser(shell) }) };
+  }
+
+  #combine(ofProject: readonly string[], more: Omit<Reading, 'read'>): Variables {
+    const reading = { onUnset: ignoreUnset, ...more, read: this.#read };
+    return addFiles(addFiles(reading.shell, this.#ofOption, reading), ofProject, reading);
+  }
 }
 
 export const readInput = (): Promise<Uint8Array> =>

@@ -249,6 +249,7 @@ import { lostEquals } from './variables/lost-equals';
 import { misspeltVariable } from './variables/misspelt-variable';
 import { nestedDefault } from './variables/nested-default';
 import { repeatedKey } from './variables/repeated-key';
+import { shellValue } from './variables/shell-value';
 import { swallowedText } from './variables/swallowed-text';
 import { unreadableEnv } from './variables/unreadable-env';
 import { unsetVariable } from './variables/unset-variable';
@@ -288,6 +289,7 @@ export const families = {
     repeatedKey,
     emptiedValue,
     defaultedValue,
+    shellValue,
   ],
   secrets: [
     missingObject,

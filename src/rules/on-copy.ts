@@ -13,6 +13,7 @@ import type { RegistryAnswers } from '../stack/change/registry';
 import type { ClusterView } from '../stack/checks/cluster/cluster-view';
 import type { FieldChange } from '../stack/compare/compare-stack';
 import type { LoadedStack } from '../stack/compose/load';
+import type { VariableOrigins } from '../stack/compose/origins';
 import type { ResolveImage } from '../stack/deploy/deploy';
 import { taggedImage } from '../stack/deploy/image';
 import type { Commit, ReleaseRecord } from '../stack/releases/record';
@@ -32,6 +33,21 @@ export interface CopyRules {
   readonly isAboutExistingData?: true;
 }
 
+/** A setting as it would be without some variables of the shell, and as it is with them. It shows its credentials. */
+export interface ShellEffect {
+  readonly service: string;
+  readonly field: FieldChange;
+  /** The names of those variables, and of the ones that files compute from them. */
+  readonly differing: readonly string[];
+}
+
+export interface ShellEffects {
+  /** Those of the variables that override a file's. */
+  readonly overFiles: readonly ShellEffect[];
+  /** Those of the variables that the system sets. */
+  readonly ofSystem: readonly ShellEffect[];
+}
+
 /** What is known about a deployment besides its files. */
 export interface ReleaseInputs {
   /** True if `swarmscope deploy` sends the stack, and not Docker. */
@@ -40,6 +56,11 @@ export interface ReleaseInputs {
   readonly versions?: readonly Version[] | undefined;
   /** The variables whose values lack a part, because they refer to one that is unset or empty. */
   readonly cutVariables?: readonly string[] | undefined;
+  /** The stated files of variables that the checkout lacks. */
+  readonly missingVariables?: readonly string[] | undefined;
+  /** Only a deployment to a real swarm has these two. */
+  readonly origins?: VariableOrigins | undefined;
+  readonly shellEffects?: ShellEffects | undefined;
   /** The commit of the files, and those of the running releases that Git knows to come after it. */
   readonly commit?: Commit | undefined;
   readonly laterCommits?: readonly string[] | undefined;

@@ -19,10 +19,22 @@ export function sourcesOf({ variables }: StackDocuments, stacks: readonly StackA
 
 export function sourceOf(
   { stack, files, project, declared, isNeighbour }: StackAround,
-  { env, variableFiles }: Pick<EditorStack, 'env' | 'variableFiles'>,
+  { env, variableFiles, origins }: Pick<EditorStack, 'env' | 'variableFiles' | 'origins'>,
 ): EditorStack {
   const { evidence, swarm } = declared ?? {};
-  return { stack, files: files.map(pathOfUri), env, variableFiles, project, evidence, swarm, isNeighbour };
+  const { missingVariables } = declared ?? project ?? {};
+  return {
+    stack,
+    files: files.map(pathOfUri),
+    env,
+    variableFiles,
+    origins,
+    missingVariables,
+    project,
+    evidence,
+    swarm,
+    isNeighbour,
+  };
 }
 
 /** `near` is any file or folder on the stacks' file system. */

@@ -1,7 +1,10 @@
+import { pick } from 'es-toolkit/object';
 import * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
 import { decodeStrictText } from '../../formats/text';
 import { parseDotEnv } from '../../stack/compose/dotenv';
+import type { VariableOrigins } from '../../stack/compose/origins';
+import { asOtherUser } from '../../stack/compose/origins';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { VariableSource } from '../stacks/answers';
@@ -33,6 +36,7 @@ export interface Variables {
   readonly env: Environment;
   /** The paths of the files that were read. */
   readonly variableFiles?: readonly string[];
+  readonly origins?: VariableOrigins;
   /** The label of the variables' source, such as `Variables: prod.env`. */
   readonly title: string;
   /** The error if the chosen file can't be used. Plans and deployments are then refused. */
@@ -69,6 +73,7 @@ export class StackVariables implements vscode.Disposable {
     const isDefault = isSimulated && source.file === dotEnv;
     const projectFiles = isDefault ? projectVariablesOf(stack) : (source.projectFiles ?? []);
     const env = { ...(process.env as Environment), ...source.values };
+    const files = Object.fromEntries(Object.keys(source.values).map((name) => [name, t('your values')]));
     const names: string[] = [];
     const variableFiles: string[] = [];
     const titleOf = () => {
@@ -81,7 +86,9 @@ export class StackVariables implements vscode.Disposable {
       const name = vscode.workspace.asRelativePath(file);
       this.#watch.add(file);
       try {
-        Object.assign(env, await readVariables(file, env, isSimulated));
+        const own = await readVariables(file, env, isSimulated);
+        Object.assign(env, own);
+        for (const variable of Object.keys(own)) files[variable] = name;
         names.push(name);
         variableFiles.push(pathOfUri(file));
       } catch (error) {
@@ -94,7 +101,10 @@ export class StackVariables implements vscode.Disposable {
         return { source, env, title: titleOf(), problem };
       }
     }
-    return { source, env, variableFiles, title: titleOf() };
+
+    // Here the files always win over the environment.
+    const elsewhere = { ...asOtherUser(env), ...pick(env, Object.keys(files)) };
+    return { source, env, variableFiles, origins: { values: env, files, asStated: env, elsewhere }, title: titleOf() };
   }
 
   /** Returns the variables for a plan or a deployment. Throws if the chosen file can't be used. */

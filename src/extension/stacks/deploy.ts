@@ -77,7 +77,7 @@ export async function deploy(
     ...chosen,
     client,
     loaded,
-    variables: { env, title: variables.title },
+    variables: { ...variables, env },
     read: memoize(read),
     cutVariables,
     settings,

@@ -6,6 +6,8 @@ import { emptiedValue } from './emptied-value';
 import { onSwarm, running } from './testing/deployment';
 
 const password = (value: string) => web({ image: 'nginx', environment: { PASSWORD: value } });
+const real = (...variables: string[]) => ({ ...running(...variables), records: [] });
+const withVariables = (environment: object) => web({ image: 'nginx', environment });
 const emptySwarm = { services: [], records: [] };
 
 export const tables = [
@@ -36,5 +38,46 @@ export const tables = [
     ['nothing is left of its value', { env: { PASSWORD: '' }, cutVariables: ['PASSWORD'] }, 'PASSWORD is empty'],
     ['its name may be the rest of a password', password('hun$ter2'), /^harm: A dollar sign (?!.*ter2)/],
     ['the shell has that name', { ...password('$pass'), env: { pass: '' } }, 'pass is empty'],
+    ['it only passes a name on', withVariables(['https_proxy'])],
+  ),
+  table(
+    onSwarm(emptiedValue),
+    [
+      'an env file empties a running credential',
+      {
+        ...web({ image: 'nginx', env_file: 'web.env' }),
+        envFile: 'A=1\nTOKEN=',
+        env: {},
+        cluster: real('A=1', 'TOKEN=Zq7x'),
+      },
+      /^harm: These settings would lose .*: shop_web environment.TOKEN\./,
+    ],
+    ['it has a new one', { envFile: 'A=1\nTOKEN=Tm2c' }],
+    ['it drops the line', { envFile: 'A=1' }],
+    ['the value is no credential', { envFile: 'A=\nTOKEN=Zq7x' }],
+    ['the swarm is only described', { cluster: { records: undefined } }],
+    ['the value is encrypted', { envFile: 'A=1\nTOKEN=ENC[AES256_GCM,data:x]' }, 'environment.TOKEN'],
+    ['the file has nothing', { envFile: '\n' }, 'environment.A, shop_web environment.TOKEN'],
+    ['its bare name is unset', { envFile: 'A=1\nTOKEN' }, 'TOKEN isn’t set'],
+    ['its bare name is empty', { envFile: 'A=1\nTOKEN', env: { TOKEN: '' } }, 'TOKEN is empty'],
+    [
+      'an address loses its password',
+      { envFile: 'A=pg://a:@db2/x', cluster: real('A=pg://a:Zq7x@db/x') },
+      'environment.A',
+    ],
+    ['an address needs none any more', { envFile: 'A=pg://a@db2/x', cluster: real('A=pg://a:Zq7x@db/x') }],
+  ),
+  table(
+    onSwarm(emptiedValue),
+    [
+      'a variable that was set is forgotten while another part changes',
+      { ...withVariables({ A: '${MIRROR}acme/wiki:2' }), env: {}, cluster: real('A=a.test/acme/wiki:1') },
+      /^harm: The variable MIRROR isn’t set/,
+    ],
+    ['it was never set', { cluster: real('A=acme/wiki:1.9-rc') }],
+    ['its value began like the rest', { cluster: real('A=acme/acme/wiki:1') }, 'MIRROR'],
+    ['it ends the value', { ...withVariables({ A: 'wiki:2${END}' }), cluster: real('A=wiki:1') }],
+    ['it ended the value', { ...withVariables({ A: 'wiki:2${END}' }), cluster: real('A=wiki:1-slim') }, 'END'],
+    ['it cuts a password', { ...withVariables({ A: 'pg://a:b${END}@db' }), cluster: real('A=pg://a:Zq7x@db') }, 'END'],
   ),
 ];

@@ -11,7 +11,7 @@ import { interpolate } from './interpolate';
 import { mergeConfigs } from './merge';
 import { readAsTemplate, readAsWritten } from './placeholders';
 import { forbidden, propertiesIn } from './properties';
-import type { SectionContext } from './sections';
+import type { PassedVariable, SectionContext } from './sections';
 import { loadSections } from './sections';
 import type { Lookup } from './template';
 import { lookupIn } from './template';
@@ -26,7 +26,7 @@ export interface StackInput {
   readonly folder: string;
   readonly env: Readonly<Record<string, string>>;
   /** The contents of each `env_file` by absolute path; undefined for an unreadable file. */
-  readonly envFiles?: ReadonlyMap<string, string | undefined>;
+  readonly envFiles?: ReadonlyMap<string, string | undefined> | undefined;
   /** Leaves variables unexpanded, like `docker stack config --skip-interpolation`. */
   readonly skipInterpolation?: boolean;
   /** Makes unset variables unknown (`unknown.ts`) instead of empty. Meant for analysis, not for deployment. */
@@ -67,6 +67,7 @@ export interface StackSource {
   readonly value: YamlMap;
   /** The strings that were subject to interpolation. */
   readonly templates: readonly Template[];
+  readonly passedOn?: readonly PassedVariable[];
 }
 
 export interface LoadedStack {
@@ -75,6 +76,7 @@ export interface LoadedStack {
   /** The merged configuration. It holds whatever could be read, even if the files are rejected. */
   readonly config: ComposeConfig;
   readonly sources: readonly StackSource[];
+  readonly envFiles?: StackInput['envFiles'];
   /** The configuration of each source before the merge. */
   readonly layers: readonly ComposeConfig[];
   /** All errors, in the order in which Docker would find them. */
@@ -114,7 +116,8 @@ export function loadStack(input: StackInput): LoadedStack {
     const told = checkVersion(source, version, own) ?? checkForbidden(source, own);
     const open: UnsetVariable[] | undefined = input.keepUnset ? [] : undefined;
     const replaced = input.skipInterpolation ? {} : replaceVariables(source, lookup, own, open);
-    const read = { ...source, ...replaced };
+    const passedOn: PassedVariable[] = [];
+    const read = { ...source, ...replaced, passedOn };
     sources[index] = read;
     unset.push(...(open ?? []).map((use) => ({ ...use, file: read })));
     const schemaRefusal = checkSchema(sources[index], version, own);
@@ -124,6 +127,7 @@ export function loadStack(input: StackInput): LoadedStack {
       lookup,
       warnings: [],
       errors: [],
+      passedOn,
       envFiles: input.envFiles,
     };
     configs.push(loadSections(read.value, context));
@@ -142,6 +146,7 @@ export function loadStack(input: StackInput): LoadedStack {
     folder: input.folder,
     config: merged.config,
     sources,
+    ...(input.envFiles && { envFiles: input.envFiles }),
     layers: configs,
     problems,
     warnings,

@@ -17,6 +17,14 @@ import type {
   ComposeVolume,
 } from './types';
 
+/** A variable of a service that Docker looks up in the shell, because the files give it no value or an empty one. */
+export interface PassedVariable {
+  readonly service: string;
+  readonly name: string;
+  /** True if they give none. */
+  readonly isBare: boolean;
+}
+
 export interface SectionContext {
   readonly version: string;
   readonly folder: string;
@@ -25,6 +33,7 @@ export interface SectionContext {
   /** Collects Docker's warnings, as `errors` collects its errors. */
   readonly warnings: string[];
   readonly errors: DecodeError[];
+  readonly passedOn?: PassedVariable[];
 }
 
 /** Decodes the sections of an interpolated file. Invalid values are omitted. */
@@ -94,8 +103,14 @@ function service(_: string, value: YamlMap, path: Path, context: SectionContext)
  */
 function readEnvironment(own: ComposeService, path: Path, context: SectionContext): ComposeService['environment'] {
   const environment = newMap<string | null>();
+  const passOn = (name: string, isBare: boolean) => {
+    const value = context.lookup(name);
+    if (isBare || value) context.passedOn?.push({ service: String(path[1]), name, isBare });
+    return value;
+  };
   const add = (variables: Readonly<Record<string, string | null>>) => {
-    for (const [name, value] of Object.entries(variables)) environment[name] = value || (context.lookup(name) ?? value);
+    for (const [name, value] of Object.entries(variables))
+      environment[name] = value || (passOn(name, value === null) ?? value);
   };
   const fromFiles = newMap<string>();
   for (const name of own.env_file ?? []) {
@@ -105,7 +120,7 @@ function readEnvironment(own: ComposeService, path: Path, context: SectionContex
       context.errors.push({ path: [...path, 'env_file'], message: `open ${file}: no such file or directory` });
     }
     try {
-      for (const [key, value = context.lookup(key)] of parseEnvFile(text ?? '', file)) {
+      for (const [key, value = passOn(key, true)] of parseEnvFile(text ?? '', file)) {
         if (value !== undefined) fromFiles[key] = value;
       }
     } catch (error) {

@@ -7,6 +7,7 @@ import type { Judgement } from '../../problems/judgement';
 import type { Problem } from '../../problems/problem';
 import type { ClusterView } from '../../stack/checks';
 import type { LoadedStack } from '../../stack/compose/load';
+import type { VariableOrigins } from '../../stack/compose/origins';
 import type { ProjectDisk } from '../../stack/project/disk';
 import type { OpenedStack } from '../../stack/project/open';
 import type { Version } from '../../stack/releases/versions';
@@ -32,6 +33,7 @@ export interface AnalysisFiles {
   readonly variablesOf: (stack: OpenedStack) => Variables | Promise<Variables>;
   /** Returns those of a stack's variables whose values lack a part. */
   readonly cutVariablesOf?: (stack: OpenedStack) => readonly string[];
+  readonly originsOf?: (stack: OpenedStack) => VariableOrigins | undefined;
   /** The user's current folder. Without Git, it stands for the repository. */
   readonly folder: string;
   readonly shellFolder?: string | undefined;

@@ -5,6 +5,7 @@ import type { CompleteStack } from '../complete/fitting/complete-stack';
 import type { RequestWithTrial } from './complete';
 import { isOwnDeployment } from './own-deployment';
 import type { ReadStack } from './read-stacks';
+import { findShellEffects } from './shell-effects';
 
 export async function followDeployer(read: ReadStack, complete: CompleteStack, request: RequestWithTrial) {
   const { opened, stack } = read;
@@ -15,8 +16,12 @@ export async function followDeployer(read: ReadStack, complete: CompleteStack, r
   const needsVersions = isOwn && cluster?.services && !prepared;
   const versions = needsVersions ? await chooseVersions({ ...complete, stack, cluster }) : (prepared?.versions ?? []);
   const prune = prepared?.prune ?? trial.prune ?? (opened.prunes || undefined);
+  const origins = cluster?.records && !trial.state ? files.originsOf?.(opened) : undefined;
   return {
     ...complete,
+    origins,
+    shellEffects: origins && (await findShellEffects(read, complete.loaded, origins)),
+    missingVariables: opened.missingVariables?.map(files.shownPath ?? String),
     ...(prune !== undefined && { prune }),
     loaded: withVersions(complete.loaded, versions),
     isOwnDeployment: isOwn,

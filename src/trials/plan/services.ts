@@ -3,6 +3,7 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { isJob } from '../../observation/observation';
 import type { TrialService } from '../../stack/change/changed-service';
+import type { ValueSource } from '../../stack/change/value-sources';
 import type { ServiceChange } from '../../stack/compare/compare-stack';
 import type { ObjectChange } from './changes';
 import type { PlannedConnections } from './plan';
@@ -18,6 +19,8 @@ export interface ServicePlan {
   readonly fields: ServiceChange['fields'];
   /** A reason for replacing tasks that the files don't show. */
   readonly reason?: string;
+  /** The variables in the changed fields. */
+  readonly sources?: readonly ValueSource[];
   /** True if no change is known, but a snapshot hides one of its values. */
   readonly isUnknown?: boolean;
 }

@@ -72,8 +72,15 @@ function serviceRow(plan: ServicePlan, rollouts: Plan['rollouts'], words: Words)
     name: service,
     change: kindOfChange,
     effect: reason ? `${words(effect)}: ${reason}` : words(effect),
-    fields: describeFields(fields).map(words),
+    fields: [...describeFields(fields), ...describeSources(plan)].map(words),
   };
+}
+
+function describeSources({ sources = [] }: ServicePlan): Message[] {
+  return [...Map.groupBy(sources, ({ file }) => file)].map(([file, own]) => {
+    const names = shortList([...new Set(own.map(({ variable }) => variable))], maxSlots);
+    return file === undefined ? say('from the shell: {0}', names) : say('from {0}: {1}', file, names);
+  });
 }
 
 export const rolloutLines = (plan: Plan): string[] => plan.rollouts.flatMap((rollout) => slotLines(rollout, plan));

@@ -6,17 +6,22 @@ import type { Cause } from '../../cause';
 import type { ChangeFacts } from '../../on-copy';
 import { onCopy } from '../../testing/finders';
 
-export interface Deployment extends Pick<ChangeFacts, 'env' | 'state' | 'cutVariables'> {
+export interface Deployment
+  extends Pick<ChangeFacts, 'env' | 'state' | 'cutVariables' | 'missingVariables' | 'shellEffects'> {
   /** The file of the stack `shop`. */
   readonly stack?: object;
+  /** The text of `web.env`. */
+  readonly envFile?: string;
   readonly cluster?: ClusterView;
 }
 
 export const onSwarm =
   (cause: Cause) =>
-  ({ stack, cluster, ...facts }: Deployment): string[] => {
+  ({ stack, cluster, envFile, ...facts }: Deployment): string[] => {
     const files = [{ name: 'shop.yml', text: JSON.stringify(stack) }];
-    const loaded = stack && loadStack({ files, folder: '/repo', env: facts.env ?? {} });
+    const loaded =
+      stack &&
+      loadStack({ files, folder: '/repo', env: facts.env ?? {}, envFiles: new Map([['/repo/web.env', envFile]]) });
     return onCopy(cause)({ ...facts, isTried: true, services: [], stack: 'shop', loaded, givenCluster: cluster });
   };
 

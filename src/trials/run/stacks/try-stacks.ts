@@ -6,6 +6,7 @@ import { fromBase64, toBase64 } from '../../../simulation/runtime/base64';
 import { withFileValues } from '../../../stack/change/file-values';
 import { findPortRace } from '../../../stack/change/moved-ports';
 import type { DeployedStacks } from '../../../stack/change/moved-services';
+import { findValueSources } from '../../../stack/change/value-sources';
 import type { ClusterView } from '../../../stack/checks';
 import { compareStack } from '../../../stack/compare/compare-stack';
 import { scopedName } from '../../../stack/convert/namespace';
@@ -251,10 +252,15 @@ function withFileFacts(
   const markUnknown = (one: ServicePlan) =>
     one.change === 'none' && hiddenValues.has(one.service) ? { ...one, isUnknown: true } : one;
 
+  const { cluster, stack, loaded, env, origins } = options;
+  const sources = cluster && env && origins && findValueSources(cluster, { stack, loaded, env }, origins);
+  const addSources = (one: ServicePlan) =>
+    sources?.has(one.service) ? { ...one, sources: sources.get(one.service) } : one;
+
   const plan = {
     ...tried.plan,
     ...(refusal !== undefined && { refusalNotes: adviseOnRefusal(refusal, options).map(wordsFor(options)) }),
-    ...(hiddenValues.size > 0 && { services: tried.plan.services?.map(markUnknown) }),
+    ...(tried.plan.services && { services: tried.plan.services.map(markUnknown).map(addSources) }),
     meantImages,
   };
   return { ...tried, plan, facts: { ...tried.facts, meantImages, hiddenValues } };
