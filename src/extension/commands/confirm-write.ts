@@ -17,6 +17,7 @@ import { confirm } from '../ui/buttons';
 import { notify } from '../ui/notify';
 import { showChangePage } from './change-page';
 import { conflictLines, knownObjects, throwUnlessComplete } from './change-texts';
+import { findDataRisk } from './data-risk';
 import type { Forecasted, Prepare, Proposal } from './forecast-change';
 import { forecastChange, requestsProposal } from './forecast-change';
 import type { ForecastFacts } from './forecast-text';
@@ -79,8 +80,10 @@ class ChangeRun<T, R> {
 
     const proposal = unlessEmpty(await prepare());
     if (!proposal) return undefined;
-    const warning = this.#warningOf(proposal);
-    const asks = this.intent.risk !== undefined || (warning !== undefined && !canUndo(this.app));
+
+    const risks = [this.intent.risk, await findDataRisk(this.app, this.client, proposal)].filter(Boolean).join('\n\n');
+    const warning = risks || this.#warningOf(proposal);
+    const asks = risks !== '' || (warning !== undefined && !canUndo(this.app));
     if (asks && !(await confirm(this.intent.question, this.#button, warning))) return undefined;
     return this.#send(proposal);
   }

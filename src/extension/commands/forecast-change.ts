@@ -66,7 +66,7 @@ export function requestsProposal<T>(change: PreparedChange<T>, registry?: Regist
 }
 
 /** The editor keeps a notification for a moment, so without a delay, that of a quick forecast would stand beside its dialog. */
-export const forecastProgress = ({ real = '' }: App) => ({
+export const forecastProgress = ({ real = t('the simulated swarm') }: App) => ({
   title: t('Testing the change on a copy of {0} (Cancel continues without this forecast)', real),
   cancellable: true,
   delay: 500,

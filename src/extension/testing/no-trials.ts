@@ -2,7 +2,10 @@
 import type { LiveResults } from '../../views/connections/live-trial';
 
 export const trials = {
-  run: async (): Promise<LiveResults> => ({ surelyUsed: new Set() }),
+  async run(name: string): Promise<LiveResults> {
+    if (name === 'forecastRequests' || name === 'planForPage') throw new Error('this test has no forecasts');
+    return { surelyUsed: new Set() };
+  },
   prepare() {},
   async close() {},
 };

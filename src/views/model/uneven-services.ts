@@ -3,6 +3,7 @@ import { sum } from 'es-toolkit/math';
 import type { Node, Service } from '../../api';
 import { isUpdating } from '../../observation/observation';
 import { nodeMeetsConstraints } from '../../observation/slots';
+import { storedDataOf } from '../../stack/data/stored-data';
 import type { ClusterState } from './cluster-state';
 import { isEndedOrStopping } from './rows/task-group';
 
@@ -24,7 +25,7 @@ export function listUnevenServices(objects: ClusterState, activated: readonly st
   for (const service of objects.services.values()) {
     const counts = countTasks(objects, service, nodes);
     for (const [node, count] of counts) add(totals, node, count);
-    if (isMovable(service)) movable.push({ service, counts });
+    if (isMovable(service) && !keepsData(service)) movable.push({ service, counts });
   }
 
   const chosen = new Set<Service>();
@@ -34,8 +35,7 @@ export function listUnevenServices(objects: ClusterState, activated: readonly st
   };
   for (const one of movable) if (isUneven(one.counts)) restart(one);
 
-  // A task that moves leaves its volume behind, which is too high a price for the totals.
-  const others = isUneven(totals) ? movable.filter(({ service }) => !chosen.has(service) && !keepsData(service)) : [];
+  const others = isUneven(totals) ? movable.filter(({ service }) => !chosen.has(service)) : [];
   for (const one of others) if (crowdsNode(one.counts, totals)) restart(one);
   return [...chosen];
 }
@@ -46,8 +46,9 @@ const isMovable = (service: Service): boolean =>
   !service.Spec.TaskTemplate.Placement?.Preferences?.length &&
   !isUpdating(service);
 
+/** A task that moves leaves its data behind, which is too high a price for an even spread. */
 const keepsData = ({ Spec }: Service): boolean =>
-  (Spec.TaskTemplate.ContainerSpec?.Mounts ?? []).some(({ Type }) => Type !== 'tmpfs');
+  storedDataOf(Spec.TaskTemplate.ContainerSpec).some(({ place }) => place !== 'shared');
 
 const add = (counts: Counts, node: string, count: number) => counts.set(node, (counts.get(node) ?? 0) + count);
 

@@ -109,9 +109,9 @@ async function manageSecrets(workbench, step) {
     await workbench.pick('Add an entry', 'Add…');
     await workbench.pick('Choose secrets or configs', 'key');
     await workbench.pick('Add an entry', 'Done');
-    await changeSettings(workbench, { Mounts: 'files:/files', 'Health command': 'true' });
+    await changeSettings(workbench, { Mounts: 'files:/files:ro', 'Health command': 'true' });
     await workbench.question(
-      '--secret-add key --mount-add type=volume,source=files,target=/files --health-cmd true web',
+      '--secret-add key --mount-add type=volume,source=files,target=/files,readonly --health-cmd true web',
     );
     await workbench.quick.getByLabel('Copy the docker Command').first().click();
     await workbench.notification('The command was copied to the clipboard');

@@ -69,6 +69,7 @@ export async function tryExample(workbench, step) {
 
     await panel.getByRole('button', { name: 'Fix demo_go-demo → go-demo-db…' }).click();
     await workbench.pick('Choose a fix', 'Add demo_go-demo-db to the network demo_go-demo');
+    await workbench.dialog('/data/db', /^(Add|Update)$/);
     // This comes when the update has ended, and would take the place of the next step's notification.
     await workbench.notification('is on the network');
     await panel.locator('#summary.good', { hasText: 'go-demo-db resolves to' }).waitFor();
