@@ -1,7 +1,7 @@
 // Tests deploying, changing, undoing and removing a stack, with a mock editor that answers for the user.
 
 import { posix } from 'node:path';
-import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { Service } from '../../api';
 import { EngineClient } from '../../client/engine-client';
 import { ReadOnlyTransport } from '../../client/read-only-transport';
@@ -233,6 +233,30 @@ it('Deploy changes nothing if the user cancels or the file is invalid', async ()
   editor.files.set('/here/shop.yml', 'services: {web: {image: "nginx:1.29", nonsense: 1}}');
   await expect(deploy(app, documents, byHand)).rejects.toThrow('Additional property nonsense is not allowed');
   expect(await services()).toEqual(before);
+});
+
+it('Deploy saves each edited file that it sends, and no other one', async () => {
+  const saved: string[] = [];
+  const edited = ['web.env', '.env', 'site.txt', 'notes.txt'].map((name) => ({
+    uri: vscode.Uri.file(`/here/${name}`),
+    isDirty: true,
+    getText: () => 'A=unsaved',
+    async save() {
+      editor.files.set(`/here/${name}`, this.getText());
+      this.isDirty = false;
+      return saved.push(name) > 0;
+    },
+  }));
+  Object.assign(vscode.workspace, { textDocuments: edited });
+  onTestFinished(() => {
+    Object.assign(vscode.workspace, { textDocuments: [] });
+    for (const name of saved) editor.files.delete(`/here/${name}`);
+  });
+
+  const stack = { services: { web: { image: 'nginx', env_file: 'web.env' } }, configs: { site: { file: 'site.txt' } } };
+  editor.files.set('/here/shop.yml', JSON.stringify(stack));
+  await deploy(app, documents, byHand);
+  expect(saved.sort()).toEqual(['.env', 'site.txt', 'web.env']);
 });
 
 it('removing a stack needs no confirmation, and removes its services and networks', async () => {

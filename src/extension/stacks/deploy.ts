@@ -1,12 +1,10 @@
 import { memoize } from 'es-toolkit/function';
-import * as vscode from 'vscode';
 import type { EngineClient } from '../../client/engine-client';
 import type { LoadedStack, StackHost } from '../../stack';
 import { beforeDeploy } from '../../stack';
 import { imagesOf } from '../../stack/change/registry';
 import { findDefaultedValues } from '../../stack/change/unset-uses';
 import { unsetVariables } from '../../trials/plan/unset-variables';
-import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { loginsFor } from '../cluster/logins';
 import { runChange, wantsNewForecast } from '../commands/confirm-write';
@@ -18,10 +16,11 @@ import { chooseStack } from './choose-stack';
 import { settleVariables } from './choose-variables';
 import type { Deployment, DeployResult } from './deployment';
 import { deploymentClient, prepareSimulated, simulatedIntent } from './deployment';
-import { baseName, loadDeployable, throwRefusal, usesVariables } from './files';
+import { loadDeployable, throwRefusal, usesVariables } from './files';
 import { deployForProgram, deployForUser } from './real/deploy';
 import { connectionOf, readSettings } from './real/settings';
 import { snapshotStack } from './restore';
+import { saveStackFiles, saveUsedFiles } from './save-files';
 import { deployUnasked, servicesOfStack } from './send-deployment';
 
 export type { DeployResult };
@@ -50,7 +49,7 @@ export async function deploy(
   const chosen = await chooseStack(documents, call, { connection: connectionOf(app) });
   if (!chosen) return undefined;
   const { stack } = chosen;
-  for (const part of chosen.files) await save(part);
+  await saveStackFiles(chosen);
 
   const client = deploymentClient(app, chosen, prepared?.client);
   const swarm = currentSwarm(app);
@@ -60,6 +59,7 @@ export async function deploy(
   const defaultedIn = defaultsFinder(app, client, stack);
   const variables = await (asks ? settleVariables(store, chosen, swarm, defaultedIn) : store.usable(chosen, swarm));
   if (!variables) return undefined;
+  await saveUsedFiles(chosen, variables);
   const { env, read, loaded, cutVariables } = prepared ?? (await loadDeployable(chosen, variables.env));
   await throwRefusal(loaded, env);
   if (swarm.name !== undefined && call.isProgram && !call.allowUnset) {
@@ -117,7 +117,8 @@ export async function deployPlanned(
   { deployment, resume, changedFiles }: PlannedDeployment,
 ): Promise<DeployResult | undefined> {
   const { client, file, stack, prune } = deployment;
-  for (const part of deployment.files) await save(part);
+  await saveStackFiles(deployment);
+  await saveUsedFiles(deployment, deployment.variables);
   const defaultedIn = defaultsFinder(app, client, stack);
   if (
     app.real !== undefined &&
@@ -138,12 +139,4 @@ function defaultsFinder(app: App, client: EngineClient, stack: string) {
     const cluster = { ...(await snapshotStack(client, stack)), networks: app.model.objects.networks.values() };
     return findDefaultedValues(cluster, loaded, stack, env);
   };
-}
-
-/** Saves the file's unsaved edits, so that the deployment matches the editor. */
-async function save(file: vscode.Uri): Promise<void> {
-  const open = vscode.workspace.textDocuments.find(({ uri }) => uri.toString() === file.toString());
-  // Saving a new file would close its tab.
-  if (open?.isDirty && !open.isUntitled && !(await open.save()))
-    throw new Error(t('Couldn’t save {0}.', baseName(file)));
 }
