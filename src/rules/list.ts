@@ -171,7 +171,9 @@ import { missingObject } from './secrets/missing-object';
 import { missingSecret } from './secrets/missing-secret';
 import { otherPassword } from './secrets/other-password';
 import { replacedSecret } from './secrets/replaced-secret';
+import { placeholderContents } from './secrets/placeholder-contents';
 import { secretAsPassword } from './secrets/secret-as-password';
+import { sharedContents } from './secrets/shared-contents';
 import { unreadConfig } from './secrets/unread-config';
 import { unreadableSecret } from './secrets/unreadable-secret';
 import { badDescription } from './syntax/bad-description';
@@ -295,6 +297,8 @@ export const families = {
     missingObject,
     fixedContents,
     replacedSecret,
+    placeholderContents,
+    sharedContents,
     secretAsPassword,
     missingSecret,
     unreadableSecret,

@@ -6,7 +6,7 @@ import { withContainer } from '../../api/spec-edits';
 import type { EngineClient } from '../../client/engine-client';
 import { fromBase64 } from '../../simulation/runtime/base64';
 import { stackLabel } from '../../stack';
-import { nextVersionName } from '../../stack/releases/versions';
+import { nextVersionName } from '../../stack/releases/version-names';
 import type { Write } from '../../trials/run/prepared/prepare';
 import { serviceContainerSpec } from '../../views/model/forms/service-settings';
 import { t } from '../../views/model/l10n';

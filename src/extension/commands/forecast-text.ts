@@ -131,11 +131,11 @@ function changeSummary(changes: readonly Change[]): string {
   const edits = changes.flatMap(({ name, fields }) => pairMounts(fields).map((field) => ({ name, field })));
   const weightOf = ({ field }: (typeof edits)[number]) => leadingKeys.indexOf(field.path[0]);
 
-  const [first, ...others] = [
+  const [first, ...others] = new Set([
     ...having('remove').map(({ name }) => t('{0} is removed', name)),
     ...edits.sort((a, b) => weightOf(b) - weightOf(a)).flatMap(({ name, field }) => fieldLines(name, field)),
     ...having('create').map(({ name }) => t('{0} is created', name || t('the service'))),
-  ];
+  ]);
   if (first === undefined) return t('no setting changes');
 
   let text = first;
@@ -158,7 +158,9 @@ const longDigest = /(@sha256:\w{12})\w+/;
 const shortenDigest = (value: string | undefined) => value?.replace(longDigest, '$1…');
 
 export function fieldLines(object: string, field: FieldChange): string[] {
-  return showFields([field]).map(({ path, before, after }) => {
+  return showFields([field]).map(({ path, before, after, file }) => {
+    if (file) return editorText(changeText({ path, before, after, file }));
+
     const name = (path[0] === 'deploy' && path.length > 1 ? path.slice(1) : path).join('.');
     const change = { path, before: shortenDigest(before), after: shortenDigest(after) };
     return `${object} ${editorText(changeText(cutToDifference(change, maxLengths.value), name))}`;

@@ -1,7 +1,7 @@
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/swarm-problem';
 import type { Problem } from '../../problems/problem';
-import { isVersionOf } from '../../stack/releases/versions';
+import { isVersionOf } from '../../stack/releases/version-names';
 import type { Cause } from '../cause';
 import { findIgnoredChanges } from '../data/first-start';
 import type { ChangeFacts } from '../on-copy';

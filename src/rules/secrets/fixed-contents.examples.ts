@@ -3,6 +3,7 @@ import { service } from '../check/testing/example';
 import { inProject, withoutFix } from '../data/testing/files';
 import { table } from '../testing/table';
 import { fixedContents } from './fixed-contents';
+import { withVersion } from './testing/versions';
 
 export const examples: readonly Example[] = [
   {
@@ -95,5 +96,11 @@ export const tables = [
       { stack: { configs: { logo: { external: true } } }, ...having(stored('logo')) },
       'failure',
     ],
+  ),
+  table(
+    withVersion(fixedContents),
+    ['an edited secret gets no version', { version: { replaces: 'shop_key' } }, /^failure: shop_key has changed/],
+    ['it gets one', { version: { name: 'shop_key_v2' } }],
+    ['the copy has refused it already', { refusal: 'only updates to Labels are allowed' }],
   ),
 ];

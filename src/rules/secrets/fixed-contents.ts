@@ -1,6 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: stack files have variables of their own
 
 import type { Fix } from '../../problems/fix';
+import type { Problem } from '../../problems/problem';
 import { fromBase64 } from '../../simulation/runtime/base64';
 import type { FileContents } from '../../stack/checks/contents';
 import { say } from '../../stack/checks/file-problem';
@@ -14,6 +15,8 @@ import { fitsFingerprint } from '../../stack/snapshot/fingerprint';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
+import type { ChangeFacts } from '../on-copy';
+import { effectOf } from '../on-copy';
 import type { DeclaredObject } from './running-objects';
 import { findRunningObjects } from './running-objects';
 
@@ -22,6 +25,7 @@ export const fixedContents: Cause = {
   errorTexts: [/only updates to Labels are allowed/i],
   whileRunning: 'settled',
   inFiles: checkChangedObjects,
+  onCopy: findUnversionedEdits,
   clashesWithSwarm: true,
   page: {
     title: 'You can’t change the contents of secrets and configs',
@@ -34,6 +38,19 @@ export const fixedContents: Cause = {
     example: 'configs:\n  site:\n    name: site-${VERSION}\n    file: ./site.conf',
   },
 };
+
+/** The copy lacks the contents of secrets, and like the engine it takes a changed driver without an error. */
+function* findUnversionedEdits({ versions = [], refusal }: ChangeFacts): Generator<Problem> {
+  for (const { name, replaces } of refusal === undefined ? versions : []) {
+    if (name !== replaces) continue;
+
+    const message = say(
+      '{0} has changed, but gets no new version, because no service of the stack mounts it or its name is too long.',
+      name,
+    );
+    yield { ...effectOf(fixedContents, [], message, say('Give it a new name.')), level: 'failure' };
+  }
+}
 
 /**
  * Reports an existing secret or config whose contents may differ. Only labels can change, so the deployment would fail.

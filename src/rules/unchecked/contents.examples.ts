@@ -5,7 +5,7 @@ import { table } from '../testing/table';
 import { loadServices } from '../updates/testing/deployment';
 import { unreadContents } from './contents';
 
-interface DeployedObject extends Pick<ChangeFacts, 'isOwnDeployment' | 'state'> {
+interface DeployedObject extends Pick<ChangeFacts, 'isOwnDeployment' | 'state' | 'versions'> {
   readonly kind: 'configs' | 'secrets';
   /** The entry `site` of the stack file. Absent if the change isn’t a deployment. */
   readonly entry?: { readonly file?: string; readonly external?: boolean; readonly name?: string };
@@ -37,6 +37,11 @@ export const tables = [
     ['the config is external', { entry: { file: undefined, external: true, name: 'shop_site' } }],
     ['the object is a secret', { kind: 'secrets' }, 'deployed secret shop_site'],
     ['swarmscope deploy keeps versions of the contents', { isOwnDeployment: true }],
+    [
+      'its plan can’t ask the engine about a secret',
+      { isOwnDeployment: true, versions: [{ kind: 'secrets', key: 'a', declared: 'a', name: 'a', isAssumed: true }] },
+      'A plan only reads',
+    ],
     ['the swarm is simulated', { state: [] }],
     ['the change isn’t a deployment', { entry: undefined }],
   ),

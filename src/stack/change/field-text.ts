@@ -9,8 +9,9 @@ export const describeFields = (fields: readonly FieldChange[]): Message[] =>
   showFields(fields).map((change) => changeText(change));
 
 /** Words a change, such as `deploy.replicas: 2 → 3` or "joins the network back". */
-export function changeText({ path, before, after, renewed }: ShownChange, name = path.join('.')): Message {
+export function changeText({ path, before, after, renewed, file }: ShownChange, name = path.join('.')): Message {
   if (renewed !== undefined) return say('{0}: new contents in {1}', name, renewed);
+  if (file && before && after) return say('{0} has changed: {1} → {2}', file, before, after);
 
   const [key, network] = path;
   if (key === 'networks' && network !== undefined && path.length === 2) {

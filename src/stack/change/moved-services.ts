@@ -10,7 +10,10 @@ import { shortName } from '../convert/namespace';
 import { imageOf } from './specs';
 
 /** The stacks that are deployed together, by name. A stack that the change removes has no files. */
-export type DeployedStacks = ReadonlyMap<string, Pick<ComposeConfig, 'services'> | undefined>;
+export type DeployedStacks = ReadonlyMap<
+  string,
+  (Pick<ComposeConfig, 'services'> & Partial<ComposeConfig>) | undefined
+>;
 
 /** Returns the running service of another stack whose place a new service takes. */
 export function findMovedService(

@@ -12,6 +12,7 @@ export interface ShownChange {
   readonly after?: string | undefined;
   /** Names an image, a config or a secret that gets new contents. The change then has no sides. */
   readonly renewed?: string;
+  readonly file?: FieldChange['file'];
 }
 
 /** A comparison adds this to the base's name for an image or a config, if the files name both versions alike. */
@@ -62,7 +63,7 @@ const targetOf = (value: YamlValue | undefined) => (isMap(value) ? (value.target
 const commandKeys: ReadonlySet<unknown> = new Set(['command', 'entrypoint', 'test']);
 
 /** Returns one change for a field, or one for each changed argument of a command. */
-function showField({ path, old, new: now }: FieldChange): ShownChange[] {
+function showField({ path, old, new: now, file }: FieldChange): ShownChange[] {
   // Such a field has the path of a spec.
   if (old === undefined && now === undefined) return [{ path: findFileKey(path.join('.'))?.split('.') ?? path }];
 
@@ -71,7 +72,7 @@ function showField({ path, old, new: now }: FieldChange): ShownChange[] {
   if (changes.length > 0) return changes.map((change) => ({ path, ...change }));
 
   const [before, after] = [old, now].map((value) => (value === undefined ? value : formatValue(path, value)));
-  return [{ path, before, after }];
+  return [{ path, before, after, ...(file && { file }) }];
 }
 
 const needsQuotes = /^$|[\s"\p{C}]/u;

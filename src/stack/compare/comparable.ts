@@ -1,5 +1,6 @@
 import type { ServiceSpec } from '../../api';
 import { descriptionLabel, imagesLabel } from '../../api';
+import { withContainer } from '../../api/spec-edits';
 import { hiddenValue } from '../../formats/credentials';
 import { interpolateService } from '../../simulation/swarm/controlapi/service-defaults';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
@@ -49,6 +50,7 @@ export function comparable(spec: ServiceSpec, names: NamesByID = new Map()): Ser
         ContainerSpec: {
           ...container,
           Image: taggedImage(container.Image ?? ''),
+          Env: container.Env?.toSorted(by(variableName)),
           Labels: without(container.Labels),
           Isolation: container.Isolation === 'default' ? '' : container.Isolation,
           Secrets: [...(container.Secrets ?? [])].map((secret) => ({ ...secret, SecretID: '' })).sort(by(secretKey)),
@@ -66,6 +68,13 @@ export function comparable(spec: ServiceSpec, names: NamesByID = new Map()): Ser
   };
 }
 
+/** Gives a spec the running order of its variables, if only that differs. Another order would replace the tasks. */
+export function keepVariableOrder(spec: ServiceSpec, stored: ServiceSpec | undefined): ServiceSpec {
+  const sortedIn = (own: ServiceSpec) => own.TaskTemplate.ContainerSpec?.Env?.toSorted(by(variableName));
+  const Env = stored?.TaskTemplate.ContainerSpec?.Env;
+  return stored && Env && sameSpec(sortedIn(spec), sortedIn(stored)) ? withContainer(spec, { Env }) : spec;
+}
+
 /** Normalizes a service's mode. The default is one replica. */
 function modeOf({ Mode = {} }: ServiceSpec): ServiceSpec['Mode'] {
   if (Mode.Global || Mode.GlobalJob) return { [Mode.Global ? 'Global' : 'GlobalJob']: { yes: true } };
@@ -80,6 +89,8 @@ type Item<T> = T extends readonly (infer One)[] ? One : never;
 type Container = NonNullable<ServiceSpec['TaskTemplate']['ContainerSpec']>;
 const secretKey = ({ SecretName, File }: Item<NonNullable<Container['Secrets']>>) => `${SecretName} ${File?.Name}`;
 const configKey = ({ ConfigName, File }: Item<NonNullable<Container['Configs']>>) => `${ConfigName} ${File?.Name}`;
+/** Of two values for one variable, the later one counts, so those keep their order. */
+const variableName = (pair: string) => pair.split('=', 1)[0] ?? '';
 const portKey = ({ PublishedPort = 0, TargetPort = 0, Protocol = 'tcp' }) =>
   `${String(PublishedPort).padStart(5, '0')} ${String(TargetPort).padStart(5, '0')} ${Protocol}`;
 

@@ -20,6 +20,8 @@ export interface FieldChange {
   readonly path: Path;
   readonly old?: YamlValue;
   readonly new?: YamlValue;
+  /** The edited file, if `old` and `new` are the versions of a secret or a config. */
+  readonly file?: string;
 }
 
 /** A difference between a running service and the stack file. */

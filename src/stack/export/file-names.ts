@@ -1,6 +1,7 @@
 import type { ComposeConfig } from '../compose/types';
 import { scopedName, shortName } from '../convert/namespace';
 import { networkName } from '../convert/objects';
+import { areVersions } from '../releases/version-names';
 import type { FileNames } from './compose-service';
 
 /**
@@ -18,7 +19,11 @@ export function fileNames(config: ComposeConfig, stack: string, ids: FileNames['
   // An earlier version of a secret or a config must not look like the one that its key has now.
   const versioned = (section: 'secrets' | 'configs') => {
     const keyOf = named(section);
-    return (name: string) => ((config[section][keyOf(name)]?.name ?? name) === name ? keyOf(name) : name);
+    const current = Object.entries(config[section]).map(([key, { name }]) => name ?? scopedName(stack, key));
+    const isOther = (name: string) =>
+      (config[section][keyOf(name)]?.name ?? name) !== name ||
+      (!current.includes(name) && current.some((own) => areVersions(own, name)));
+    return (name: string) => (isOther(name) ? name : keyOf(name));
   };
 
   return {

@@ -1,33 +1,29 @@
 // Docker can't change the contents of a secret or a config, so `deploy` gives edited contents the next version's name.
 import { scryptAsync } from '@noble/hashes/scrypt.js';
 import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
-import type { ServiceSpec } from '../../api';
+import { isEqual } from 'es-toolkit/predicate';
+import type { SecretSpec, ServiceSpec } from '../../api';
+import type { Placeholder } from '../../formats/placeholder-contents';
+import { findPlaceholderContents } from '../../formats/placeholder-contents';
+import type { TextForm } from '../../formats/text-forms';
+import { inTextForm, listOtherForms } from '../../formats/text-forms';
 import { toBase64 } from '../../simulation/runtime/base64';
 import type { ClusterView } from '../checks/cluster/cluster-view';
 import type { LoadedStack } from '../compose/load';
 import type { ComposeConfig } from '../compose/types';
 import { scopedName } from '../convert/namespace';
+import { convertSecret } from '../convert/objects';
 import type { StackHost } from '../deploy/deploy';
+import { baseName } from '../project/disk';
 import { fitsFingerprint } from '../snapshot/fingerprint';
 import { readRecords } from './record';
 import { servicesOfStack } from './state';
+import { isVersionOf, nextVersionName } from './version-names';
 
 export type ContentKind = 'secrets' | 'configs';
 
-const versionSuffix = /^(.*[-_.]v)(\d{1,9})$/;
 /** The engine refuses a longer name. */
 const maxNameLength = 64;
-
-/** Returns the next version's name: `key_v2` after `key`, and `key.v3` after `key.v2`. */
-export function nextVersionName(name: string, taken: readonly string[]): string {
-  const [, start = `${name}_v`, number = '1'] = versionSuffix.exec(name) ?? [];
-  const next = `${start}${Number(number) + 1}`;
-  return taken.includes(next) ? nextVersionName(next, taken) : next;
-}
-
-/** True for an object's first name, and for each name that `nextVersionName` derives from it. */
-export const isVersionOf = (name: string, declared: string): boolean =>
-  name === declared || versionSuffix.exec(name)?.[1] === versionSuffix.exec(nextVersionName(declared, []))?.[1];
 
 /** Each guess at a secret costs 32 MB of memory, and about a tenth of a second. */
 const hashCost = { N: 2 ** 15, r: 8, p: 1, dkLen: 16, asyncTick: 8 };
@@ -58,6 +54,18 @@ export interface Version {
   readonly name: string;
   /** The slow hash of a secret. */
   readonly hash?: string | undefined;
+  /** The base name of its file. A secret that a driver provides has none. */
+  readonly file?: string | undefined;
+  /** The version that runs now, if this one differs. It equals `name` if the object can't get another version. */
+  readonly replaces?: string | undefined;
+  /** True if the file's contents are the reason for that, and not a setting of the object. */
+  readonly isEdited?: boolean;
+  /** Set if the swarm has the file's text with other line ends, or with another byte-order mark. */
+  readonly form?: TextForm | undefined;
+  /** True if the contents couldn't be compared, so that they count as unchanged. */
+  readonly isAssumed?: boolean;
+  /** Set if the swarm would get these contents, although they look like no real ones. */
+  readonly placeholder?: Placeholder | undefined;
 }
 
 /** Chooses a version for each secret and config of the files. One whose file can't be read is left to the deployment. */
@@ -69,11 +77,14 @@ export async function chooseVersions(files: StackOnSwarm): Promise<Version[]> {
     const objects = Object.entries(loaded.config[kind]);
     const reserved = objects.map(([key, { name = scopedName(stack, key) }]) => name);
 
-    for (const [key, { file, external, driver, name: declared = scopedName(stack, key) }] of objects) {
+    for (const [key, object] of objects) {
+      const { file, external, driver } = object;
       const contents = file && !external && !driver ? await read(file).catch(() => undefined) : undefined;
-      if (!contents) continue;
+      if (external || !(contents || driver)) continue;
 
-      const version = await chooseVersion({ kind, key, declared }, contents, reserved, files);
+      const spec = convertSecret(stack, key, object);
+      const declared = { kind, key, declared: spec.Name, file: contents && baseName(file ?? '') };
+      const version = await chooseVersion(declared, { spec, contents }, reserved, files);
       reserved.push(version.name);
       versions.push(version);
     }
@@ -81,39 +92,88 @@ export async function chooseVersions(files: StackOnSwarm): Promise<Version[]> {
   return versions;
 }
 
-type Declared = Omit<Version, 'name'>;
+type Declared = Pick<Version, 'kind' | 'key' | 'declared' | 'file'>;
+
+interface Wanted {
+  readonly spec: SecretSpec;
+  readonly contents: Uint8Array | undefined;
+}
 
 async function chooseVersion(
   object: Declared,
-  contents: Uint8Array,
+  { spec, contents }: Wanted,
   reserved: readonly string[],
   files: StackOnSwarm,
 ): Promise<Version> {
   const { kind, declared } = object;
-  const { cluster, stack, refusedSecrets } = files;
+  const { cluster } = files;
   const family = listVersions(object, files);
-  const hashes = kind === 'secrets' ? (readRecords(cluster.records ?? [], stack).at(-1)?.secrets ?? {}) : {};
+  const [current, ...earlier] = family;
+  const placeholder = contents && findPlaceholderContents(contents);
+  const hash = kind === 'secrets' && contents ? await hashSecret(contents, findSalt(family, files)) : undefined;
+  const findNextName = () => chooseNextName(object, family, reserved, files);
+  if (current === undefined) {
+    const isFirst = !listRecordedNames(kind, files).includes(declared);
+    return { ...object, hash, name: isFirst ? declared : (findNextName() ?? declared), placeholder };
+  }
 
-  // All versions of a secret share a salt, so that one hash compares the file with each of them.
-  const salt = family.flatMap((name) => hashes[name]?.split(':', 1) ?? [])[0];
-  const hash = kind === 'secrets' ? await hashSecret(contents, salt) : undefined;
-  const compare = (name: string) => {
-    if (kind === 'configs') return compareConfig(name, contents, cluster);
-    return refusedSecrets?.has(name) || contents.length === 0 ? false : hashes[name] && hashes[name] === hash;
-  };
+  const match = contents ? await matchContents(kind, current, contents, files) : {};
+  const hasSettings = (name: string) => hasSameSettings(kind, name, spec, cluster);
+  const known = match?.form ? readHashes(files)[current] : hash;
+  if (match && hasSettings(current))
+    return { ...object, ...match, hash: known, name: current, ...(match.isAssumed && { placeholder }) };
 
-  // Of a secret that another tool has created, only the engine can tell whether it has these contents.
-  const [current] = family;
-  const isUnknown = current !== undefined && compare(current) === undefined;
-  const kept = isUnknown ? current : family.find(compare);
-  const recorded = listRecordedNames(kind, files);
-  const isFirst = current === undefined && !recorded.includes(declared);
-  if (kept !== undefined || isFirst) return { ...object, name: kept ?? declared, hash };
+  const changed = { ...object, hash, replaces: current, isEdited: !match, placeholder };
+  for (const name of earlier.filter(hasSettings))
+    if (!contents || (await hasContents(kind, name, contents, files))) return { ...changed, name };
 
-  const taken = [...reserved, ...recorded, ...(cluster[kind] ?? []).map(({ Spec }) => Spec.Name)];
+  return { ...changed, name: findNextName() ?? current };
+}
+
+/** Returns undefined if the object can't get another version. */
+function chooseNextName(object: Declared, family: readonly string[], reserved: readonly string[], files: StackOnSwarm) {
+  const { kind, declared } = object;
+  const existing = (files.cluster[kind] ?? []).map(({ Spec }) => Spec.Name);
   const newest = family.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })).at(-1) ?? declared;
-  const next = nextVersionName(newest, taken);
-  return { ...object, name: next.length <= maxNameLength && isMountedInFiles(object, files) ? next : declared, hash };
+
+  const next = nextVersionName(newest, [...reserved, ...listRecordedNames(kind, files), ...existing]);
+  return next.length <= maxNameLength && isMountedInFiles(object, files) ? next : undefined;
+}
+
+/** Returns undefined if the object has another text. Other line ends and a byte-order mark are no edit. */
+async function matchContents(kind: ContentKind, name: string, contents: Uint8Array, files: StackOnSwarm) {
+  const isSame = await hasContents(kind, name, contents, files);
+  if (isSame !== false) return { isAssumed: isSame === undefined } as Pick<Version, 'form' | 'isAssumed'>;
+
+  for (const form of listOtherForms(contents))
+    if (await hasContents(kind, name, inTextForm(contents, form), files)) return { form };
+  return undefined;
+}
+
+const readHashes = ({ cluster, stack }: StackOnSwarm) =>
+  readRecords(cluster.records ?? [], stack).at(-1)?.secrets ?? {};
+
+const findSalt = (family: readonly string[], files: StackOnSwarm) =>
+  family.flatMap((name) => readHashes(files)[name]?.split(':', 1) ?? [])[0];
+
+/** Returns undefined if nothing can tell. */
+async function hasContents(kind: ContentKind, name: string, contents: Uint8Array, files: StackOnSwarm) {
+  if (kind === 'configs') return compareConfig(name, contents, files.cluster);
+  if (contents.length === 0 || files.refusedSecrets?.has(name)) return false;
+
+  const hash = readHashes(files)[name];
+  return hash === undefined ? undefined : hash === (await hashSecret(contents, findSalt([name], files)));
+}
+
+/** An update changes only the labels, and the engine drops these settings without an error. A snapshot lacks them. */
+function hasSameSettings(kind: ContentKind, name: string, wanted: SecretSpec, cluster: ClusterView): boolean {
+  const stored: SecretSpec | undefined = cluster[kind]?.find(({ Spec }) => Spec.Name === name)?.Spec;
+  const settingsOf = ({ Templating, Driver }: SecretSpec) => [
+    Templating?.Name ?? '',
+    Driver?.Name ?? '',
+    { ...Driver?.Options },
+  ];
+  return !cluster.records || !stored || isEqual(settingsOf(stored), settingsOf(wanted));
 }
 
 /** A rollback finds its objects by their names, so such a name never gets other contents, even if its object is gone. */
@@ -164,4 +224,13 @@ export function withVersions(loaded: LoadedStack, versions: readonly Version[]):
 
   if (later.length === 0) return loaded;
   return { ...loaded, config: { ...loaded.config, secrets: rename('secrets'), configs: rename('configs') } };
+}
+
+/** Returns a reader that gives each file in the form of its version. The engine refuses any other bytes for it. */
+export function readAsVersions(read: StackHost['read'], { config }: LoadedStack, versions: readonly Version[]) {
+  const forms = new Map(versions.flatMap(({ kind, key, form }) => (form ? [[config[kind][key]?.file, form]] : [])));
+  return async (path: string): Promise<Uint8Array> => {
+    const form = forms.get(path);
+    return form ? inTextForm(await read(path), form) : read(path);
+  };
 }

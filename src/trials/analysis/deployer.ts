@@ -1,6 +1,6 @@
 // Lets a trial deploy a stack as its deployer would. `swarmscope deploy` rolls edited files out, and Docker refuses them.
 import { specsByName } from '../../stack/releases/state';
-import { chooseVersions, withVersions } from '../../stack/releases/versions';
+import { chooseVersions, readAsVersions, withVersions } from '../../stack/releases/versions';
 import type { CompleteStack } from '../complete/fitting/complete-stack';
 import type { RequestWithTrial } from './complete';
 import { isOwnDeployment } from './own-deployment';
@@ -24,6 +24,7 @@ export async function followDeployer(read: ReadStack, complete: CompleteStack, r
     missingVariables: opened.missingVariables?.map(files.shownPath ?? String),
     ...(prune !== undefined && { prune }),
     loaded: withVersions(complete.loaded, versions),
+    read: readAsVersions(complete.read, complete.loaded, versions),
     isOwnDeployment: isOwn,
     versions,
     preparedSpecs: prepared && specsByName(prepared.specs),

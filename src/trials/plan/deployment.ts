@@ -10,6 +10,7 @@ import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import { specInFiles } from '../../stack/change/file-values';
 import { movedPorts } from '../../stack/change/moved-ports';
 import { imageOf, queriesRegistry, withoutDigest } from '../../stack/change/specs';
+import { keepVariableOrder } from '../../stack/compare/comparable';
 import { namesByID } from '../../stack/compare/compare-stack';
 import { minimalUpdateSpec } from '../../stack/compare/minimal-update-spec';
 import type { ComposeConfig } from '../../stack/compose/types';
@@ -58,7 +59,8 @@ export async function deploy(
     );
     const [was, is] = [imageOf(stored.TaskTemplate), imageOf(spec.TaskTemplate)];
     const isOver = (service.UpdateStatus?.State ?? 'completed') === 'completed';
-    const part = cluster?.tasks && !trial.isExact ? rewrittenPart(stored, wanted, names) : undefined;
+    const ordered = options.isOwnDeployment ? keepVariableOrder(wanted, stored) : wanted;
+    const part = cluster?.tasks && !trial.isExact ? rewrittenPart(stored, ordered, names) : undefined;
     if (was !== is && withoutDigest(was) === image && is.includes('@')) {
       reasons.set(Name, say('the image’s tag now has the digest {0}', is.replace(/.*@(.{19}).*/, '$1')));
     } else if (was !== is && withoutDigest(was) === is && queriesRegistry(options, image, stored)) {
@@ -201,6 +203,7 @@ function rewrittenPart(
     networks: task.Networks?.map(({ Target = '' }) => names.get(Target) ?? Target).filter(
       (network) => !/^(host|bridge|[a-z0-9]{25})$/.test(network),
     ),
+    environment: task.ContainerSpec?.Env?.map((pair) => pair.split('=', 1)[0]),
     secrets: task.ContainerSpec?.Secrets?.map(({ SecretName }) => SecretName),
     configs: task.ContainerSpec?.Configs?.map(({ ConfigName }) => ConfigName),
     ports: EndpointSpec?.Ports?.map(({ PublishedPort = 0 }) => PublishedPort),

@@ -2,7 +2,9 @@
 import { isEqual } from 'es-toolkit/predicate';
 import type { FieldChange } from '../../stack/compare/compare-stack';
 import type { ComposeConfig } from '../../stack/compose/types';
-import { isVersionOf } from '../../stack/releases/versions';
+import { scopedName } from '../../stack/convert/namespace';
+import { areVersions } from '../../stack/releases/version-names';
+import type { Version } from '../../stack/releases/versions';
 import type { YamlValue } from '../../stack/yaml/values';
 import { isMap } from '../../stack/yaml/values';
 
@@ -11,8 +13,14 @@ const readMount = (value: YamlValue) => {
   return { source: String(source), place: { target, ...options } };
 };
 
+interface VersionedStack {
+  readonly stack: string;
+  readonly config: ComposeConfig;
+  readonly versions?: readonly Version[] | undefined;
+}
+
 /** Files know only the new version, so a comparison with them has the old one's full name, and the new one's key. */
-export function joinVersionChanges(fields: readonly FieldChange[], config?: ComposeConfig): FieldChange[] {
+export function joinVersionChanges(fields: readonly FieldChange[], files?: VersionedStack): FieldChange[] {
   const joined = [...fields];
 
   for (const added of fields) {
@@ -20,13 +28,13 @@ export function joinVersionChanges(fields: readonly FieldChange[], config?: Comp
     if ((kind !== 'secrets' && kind !== 'configs') || added.new === undefined) continue;
 
     const { source, place } = readMount(added.new);
-    const { name = source } = config?.[kind][source] ?? {};
+    const name = files ? (files.config[kind][source]?.name ?? scopedName(files.stack, source)) : source;
+    const { file } = files?.versions?.find((one) => one.kind === kind && one.key === source && one.isEdited) ?? {};
     for (const removed of joined) {
       const old = removed.path[0] === kind && removed.new === undefined && removed.old && readMount(removed.old);
-      const isVersion = old && (isVersionOf(name, old.source) || isVersionOf(old.source, name));
-      if (!old || !isVersion || !isEqual(old.place, place)) continue;
+      if (!old || !areVersions(name, old.source) || !isEqual(old.place, place)) continue;
 
-      joined[joined.indexOf(added)] = { path: added.path, old: old.source, new: name };
+      joined[joined.indexOf(added)] = { path: added.path, old: old.source, new: name, ...(file && { file }) };
       joined.splice(joined.indexOf(removed), 1);
       break;
     }

@@ -228,7 +228,7 @@ function requestedChanges(cluster: ClusterView, options: StackContext) {
     for (const { service, change, fields } of changes)
       requested.set(scopedName(stack, service), {
         change: change === 'remove' && !prune ? 'leave' : change,
-        fields: joinVersionChanges(fields, loaded.config),
+        fields: joinVersionChanges(fields, { stack, config: loaded.config, versions: options.versions }),
       });
     return { requested, staying: new Set(names.filter((name) => requested.get(name)?.change === 'none')) };
   } catch {
