@@ -1,7 +1,9 @@
 // The steps that a deployment and a rollback share before they write: wait for other runs, get consent, plan again.
 import { say } from '../formats/message';
 import { stops } from '../problems/judgement';
-import { outlastElection } from './clock';
+import type { CompareSecret } from '../stack/deploy/compare-secret';
+import { compareSecret } from '../stack/deploy/compare-secret';
+import { outlastElection, persist } from './clock';
 import type { History } from './history';
 import { awaitTurn, findHeldRecord, isOutdatedPlan } from './ownership';
 import type { Phase, Proposal, Run } from './run';
@@ -39,25 +41,19 @@ export async function findObjection({ settings, confirm }: Run, proposals: reado
 /** Runs that start together may each lose to the others. */
 const maxLostRaces = 5;
 
-/**
- * Repeats `attempt` while the swarm shows that its plan is outdated. It gets the secrets that have turned out to differ.
- * Returns undefined if the user wants no new plan.
- */
-export async function withFreshPlans<Result>(
-  run: Run,
-  attempt: (refusedSecrets: ReadonlySet<string>) => Promise<Result>,
-) {
-  const refused = new Set<string>();
+/** Repeats `attempt` while the swarm shows that its plan is outdated. Returns undefined if the user wants no new plan. */
+export async function withFreshPlans<Result>(run: Run, attempt: () => Promise<Result>) {
   for (let lost = 0; ;) {
     try {
-      return await attempt(refused);
+      return await attempt();
     } catch (error) {
-      if (!isOutdatedPlan(error)) throw error;
-
-      const { changedSecret } = error.found;
-      if (changedSecret !== undefined && !refused.has(changedSecret)) refused.add(changedSecret);
-      else if (++lost > maxLostRaces) throw error;
+      if (!isOutdatedPlan(error) || ++lost > maxLostRaces) throw error;
       if (!(await run.confirm({ outdated: error }))) return undefined;
     }
   }
 }
+
+export const compareSecretsOn =
+  ({ client, clock }: Run): CompareSecret =>
+  (secret, contents) =>
+    persist(clock, () => compareSecret(client, secret, contents));

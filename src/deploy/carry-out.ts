@@ -1,14 +1,11 @@
 // Carries out one confirmed release: own the stack, send, watch, note what was seen, and clean up.
 
 import type { Service } from '../api';
-import { messageOf } from '../api/errors';
 import { isRefusal } from '../client/transport';
 import type { Observation } from '../diagnosis';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
 import { shortList } from '../observation/swarm-problem';
-import { isProvenBy } from '../rules/cause';
-import { fixedContents } from '../rules/secrets/fixed-contents';
 import { namesByID } from '../stack/compare/compare-stack';
 import { stackLabel } from '../stack/convert/namespace';
 import { runsOnce, toObservation } from '../stack/releases/lifetime';
@@ -17,6 +14,7 @@ import { replacesTasks, specsByName } from '../stack/releases/state';
 import type { JudgedSwarm } from '../trials/doctor/judged';
 import { pollStack } from '../trials/doctor/poll-stack';
 import type { PreparedChange, Step } from '../trials/run/prepared/prepare';
+import { compareSecretsOn } from './attempts';
 import { listUnneeded, removeObjects } from './clean-up';
 import { persist } from './clock';
 import { ExpectedState } from './expected-state';
@@ -29,6 +27,7 @@ import { isRollback } from './rollback';
 import type { Ending, Progress, Proposal, Run, WaitOutcome } from './run';
 import { orderSteps } from './step-order';
 import { findTargetBefore } from './way-back';
+import { withholdSecrets } from './withheld';
 import type { AppliedChange } from './writes/apply';
 import { isWhollySent, sendSteps } from './writes/apply';
 import type { Conflict } from './writes/conflicts';
@@ -268,15 +267,9 @@ class Sending {
     return 'failed';
   }
 
-  /** Throws OutdatedPlan if a secret's contents or a conflict have stopped the release before it changed anything. */
+  /** Throws OutdatedPlan if a conflict has stopped the release before it changed anything. */
   async #noteStop({ sent, conflicts, failed: [failure] }: AppliedChange): Promise<void> {
     const { own } = this.start;
-    if (failure?.step.kind === 'secrets' && isProvenBy(fixedContents, messageOf(failure.error))) {
-      const changedSecret = failure.step.name;
-      await own?.withdraw();
-      const reason = say('The secret {0} has other contents than its file, so it needs a new version.', changedSecret);
-      throw new OutdatedPlan(reason, { changedSecret });
-    }
 
     // Only a refusal of the request itself proves that the engine hasn't made the change.
     const isUncertain = failure && !(isRefusal(failure.error) && failure.error.status < 500);
@@ -350,6 +343,9 @@ class Sending {
     if (!own?.record || !(await isOwner())) return [];
 
     const kept = await own.trim();
+    for (const record of await withholdSecrets(release, kept, compareSecretsOn(this.run)).catch(() => []))
+      if (await isOwner()) await own.rewrite(record);
+
     const unneeded = isGood ? listUnneeded(release, own.record, kept) : [];
     return removeObjects(client, release.history.stack, unneeded, () => clock.sleep(pauseTime), isOwner);
   }

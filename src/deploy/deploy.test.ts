@@ -467,12 +467,7 @@ describe('edited contents', () => {
     const stack = newStack();
     await stack.deployWithDocker(file(), { files: { key: 'one', page: 'red' } });
     const files = { key: 'two', page: 'red' };
-    await expect(stack.deploy(file(2), { files })).rejects.toMatchObject({
-      found: { changedSecret: `${stack.name}_key` },
-    });
-    expect([await stack.describe(), await stack.results()]).toEqual(['a:1', ['1 found']]);
-
-    await stack.deploy(file(2), { files, surface: { confirm: async () => true } });
+    await stack.deploy(file(2), { files });
     expect(await mounted(stack.name)).toBe('key_v2,key page,page');
   });
 

@@ -4,11 +4,12 @@ import { defaultGate } from '../problems/gate';
 import type { RegistryAnswers } from '../stack/change/registry';
 import { imagesOf, resolveImages } from '../stack/change/registry';
 import type { ClusterView } from '../stack/checks';
+import type { CompareSecret } from '../stack/deploy/compare-secret';
 import type { ResolveImage } from '../stack/deploy/deploy';
 import type { Commit, ReleaseRecord } from '../stack/releases/record';
 import type { PreparedStack } from '../trials/analysis/analysis';
 import type { JudgedPlan } from '../trials/plan/plan';
-import { findObjection, readInTurn, withFreshPlans } from './attempts';
+import { compareSecretsOn, findObjection, readInTurn, withFreshPlans } from './attempts';
 import { findOldBuilds, readBuilds } from './builds';
 import type { Confirmed } from './carry-out';
 import { carryOut } from './carry-out';
@@ -66,7 +67,7 @@ async function propose(
   { client, readCommit }: Session,
   histories: readonly History[],
   signal: AbortSignal,
-  refusedSecrets?: ReadonlySet<string>,
+  compareSecret?: CompareSecret,
 ): Promise<FileProposal[]> {
   const { prune, resolveImage, loginOf } = request;
   const stacks = histories.flatMap((history) => {
@@ -85,7 +86,7 @@ async function propose(
     readCommit(stacks[0]?.files.loaded.folder ?? '.', running),
   ]);
 
-  const settings = { prune, resolveImage, registry, loginOf, commit, refusedSecrets };
+  const settings = { prune, resolveImage, registry, loginOf, commit, compareSecret };
   const releases = new Map<string, FileRelease>();
   for (const { history, files } of stacks) releases.set(history.stack, await makeRelease(files, history, settings));
 
@@ -119,14 +120,14 @@ export async function deploy(request: DeployRequest, surface: Surface): Promise<
   const run = { ...openSession(surface), settings: request };
   const endings: Ending[] = [];
 
-  await withFreshPlans(run, async (refusedSecrets) => {
+  await withFreshPlans(run, async () => {
     const stacks = [...request.stacks.keys()].filter((name) => !endings.some(({ stack }) => stack === name));
     const phase = { stacks, isRollback: false };
     const histories = endings.every(hasPassed) ? await readInTurn(run, phase) : undefined;
     if (!histories) return;
 
     const proposals = await run.progress({ ...phase, step: 'plan' }, async ({ signal, tell }) => {
-      const planned = await propose(request, run, histories, signal, refusedSecrets);
+      const planned = await propose(request, run, histories, signal, compareSecretsOn(run));
       await tell({ kind: 'planned', proposals: planned });
       return planned;
     });

@@ -82,7 +82,6 @@ function describeFound(cluster: ClusterView, stack: string, state: StackState, b
     earlierBuilds: {},
     sendsLogins: before?.sendsLogins ?? false,
     created: before?.created ?? [],
-    secrets: before?.secrets ?? {},
   };
 }
 

@@ -35,8 +35,6 @@ export function describeRelease(
     const version = versions.find((one) => one.kind === kind && one.name === name && one.declared !== name);
     return [{ kind, name, release: number, versionOf: version?.declared }];
   });
-  const earlierHashes = Object.entries(before?.secrets ?? {}).filter(([name]) => exists(history, 'secrets', name));
-  const hashes = versions.flatMap(({ name, hash }) => (hash ? [[name, hash] as const] : []));
 
   return {
     ...details,
@@ -50,7 +48,6 @@ export function describeRelease(
     services: [...state],
     earlierBuilds: Object.fromEntries([...builds].filter(([name]) => history.state.some(({ Name }) => Name === name))),
     created: [...(before?.created ?? []).filter(({ kind, name }) => exists(history, kind, name)), ...created],
-    secrets: Object.fromEntries([...earlierHashes, ...hashes]),
   };
 }
 
@@ -76,7 +73,7 @@ export function listNeeds(
     !newest.isFound &&
     unwritten.length === 0 &&
     record.restores === undefined &&
-    isEqual([newest.defaulted, newest.secrets], [record.defaulted, record.secrets]);
+    isEqual([newest.defaulted, newest.given ?? record.given], [record.defaulted, record.given]);
   const runsJob = steps.some(({ name }) => look.jobs.has(name));
   const hasOpenResult = newest !== undefined && !isGood(newest) && !newest.isFound;
   const isWell = [...look.services.values()].every((health) => health === 'well');
@@ -84,7 +81,7 @@ export function listNeeds(
 
   return {
     record: changesStack || !isRecorded,
-    // A write renews the nodes' login, resumes a paused update, and lets the engine compare a secret's contents.
+    // A write renews the nodes' login, and resumes a paused update.
     writes: isBusy || !isRecorded || record.sendsLogins,
     wait: record.services.length > 0 && (isBusy || alwaysWaits),
   };

@@ -38,8 +38,8 @@ export class OutdatedPlan extends Error {
 
   constructor(
     readonly reason: Message,
-    /** Without either, another run has come first. */
-    readonly found: { readonly changedSecret?: string; readonly conflicts?: readonly Conflict[] } = {},
+    /** Without conflicts, another run has come first. */
+    readonly found: { readonly conflicts?: readonly Conflict[] } = {},
   ) {
     super(english(reason));
   }
@@ -275,6 +275,13 @@ export class Ownership {
     const expired = listExpired(all);
     for (const { stack, number } of expired) await this.#remove(recordName(stack, number));
     return all.filter((record) => !expired.includes(record));
+  }
+
+  /** Replaces an earlier record, because Docker can't change a config's data. It never throws. */
+  async rewrite(record: ReleaseRecord): Promise<void> {
+    const spec = encodeRecord(record);
+    await this.#remove(spec.Name);
+    await persist(this.clock, () => this.client.configs.create(spec)).catch(() => {});
   }
 
   #remove(id: string): Promise<unknown> {

@@ -3,12 +3,15 @@
 import type { ServiceSpec } from '../api';
 import { withContainer } from '../api/spec-edits';
 import type { EngineClient } from '../client/engine-client';
+import { decodeTextFile } from '../formats/text';
 import type { RegistryAnswers } from '../stack/change/registry';
 import { withRegistryAnswer } from '../stack/change/registry';
 import { imageOf, queriesRegistry } from '../stack/change/specs';
-import { listDefaultedVariables } from '../stack/change/unset-uses';
+import { describeVariables } from '../stack/change/unset-uses';
+import { keepVariableOrder } from '../stack/compare/comparable';
 import { imageLabel } from '../stack/convert/namespace';
 import { wantedSpec } from '../stack/convert/wanted-spec';
+import type { CompareSecret } from '../stack/deploy/compare-secret';
 import type { ResolveImage } from '../stack/deploy/deploy';
 import { withTag } from '../stack/deploy/image';
 import { beforeDeploy } from '../stack/deploy/read';
@@ -18,7 +21,7 @@ import type { RecordContents } from '../stack/releases/record';
 import type { StackState } from '../stack/releases/state';
 import { specsByName } from '../stack/releases/state';
 import type { Version } from '../stack/releases/versions';
-import { chooseVersions, withVersions } from '../stack/releases/versions';
+import { chooseVersions, readAsVersions, withVersions } from '../stack/releases/versions';
 import type { PreparedChange } from '../trials/run/prepared/prepare';
 import type { History } from './history';
 import type { DeployableStack } from './load/load';
@@ -34,7 +37,9 @@ export interface Release {
   readonly state: StackState;
   readonly prerequisites: Prerequisites;
   readonly versions: readonly Version[];
-  readonly details: Pick<RecordContents, 'commit' | 'restores' | 'defaulted' | 'sendsLogins'>;
+  readonly details: Pick<RecordContents, 'commit' | 'restores' | 'defaulted' | 'given' | 'sendsLogins'>;
+  /** Returns the contents of those of these secrets that have a file. */
+  readSecrets?(names: ReadonlySet<string>): Promise<string[]>;
   /** Gives the specs their objects' IDs. Throws Docker's error if an external object is missing. */
   prepare(client: EngineClient): Promise<PreparedChange<readonly { readonly id: string; readonly name: string }[]>>;
   /** The services that get a second write once their update has completed. It replaces no task. */
@@ -61,7 +66,8 @@ export interface ReleaseSettings {
   /** Set only if the user has asked to send the logins. */
   readonly loginOf: LoginOf | undefined;
   readonly commit: RecordContents['commit'];
-  readonly refusedSecrets?: ReadonlySet<string>;
+  /** A run that only reads has none. */
+  readonly compareSecret?: CompareSecret | undefined;
 }
 
 export async function makeRelease(
@@ -70,20 +76,24 @@ export async function makeRelease(
   settings: ReleaseSettings,
 ): Promise<FileRelease> {
   const { stack, cluster, running } = history;
-  const { prune, loginOf, commit, refusedSecrets } = settings;
-  const versions = await chooseVersions({ ...files, stack, cluster, refusedSecrets });
+  const { prune, loginOf, commit, compareSecret } = settings;
+  const versions = await chooseVersions({ ...files, stack, cluster, compareSecret });
   const loaded = withVersions(files.loaded, versions);
+  const read = readAsVersions(files.read, loaded, versions);
 
   const { converted, refusal } = convertServices({ ...files, loaded }, stack);
   const before = specsByName(history.state);
-  const wanted = converted.map((spec) => chooseImage(spec, before.get(spec.Name), settings));
+  const wanted = converted.map((spec) => {
+    const stored = before.get(spec.Name);
+    return keepVariableOrder(chooseImage(spec, stored, settings), stored);
+  });
   const prerequisites = findPrerequisites(loaded.config, stack, wanted, cluster);
   const specs = inWritingOrder(wanted, history.state, prerequisites);
 
   const inFiles = specsByName(specs);
   const obsolete = history.state.filter(({ Name }) => !inFiles.has(Name));
   const config = withServiceOrder(loaded.config, stack, specs);
-  const inputs = { config, stack, prune, running, specs: inFiles, read: files.read, registryAuth: loginOf };
+  const inputs = { config, stack, prune, running, specs: inFiles, read, registryAuth: loginOf };
 
   return {
     ...files,
@@ -96,7 +106,12 @@ export async function makeRelease(
     state: prune ? specs : [...specs, ...obsolete],
     prerequisites,
     versions,
-    details: { commit, defaulted: listDefaultedVariables(loaded, files.env), sendsLogins: loginOf !== undefined },
+    details: { commit, ...describeVariables(loaded, files.env), sendsLogins: loginOf !== undefined },
+    readSecrets(names) {
+      const own = versions.filter(({ kind, name }) => kind === 'secrets' && names.has(name));
+      const paths = own.flatMap(({ key, file }) => (file && loaded.config.secrets[key]?.file) || []);
+      return Promise.all(paths.map((path) => read(path).then(decodeTextFile)));
+    },
     prepare: (client) => (refusal ? Promise.reject(new Error(refusal)) : prepareDeployment(client, inputs)),
   };
 }

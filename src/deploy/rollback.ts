@@ -23,6 +23,7 @@ import { withoutJobRuns } from './jobs';
 import type { LoginOf, Release } from './release';
 import type { WayBack } from './way-back';
 import { originOf } from './way-back';
+import { restoreWithheld } from './withheld';
 
 /** True if a release since the target has sent the user's logins, so that the nodes may need them now too. */
 export const needsLogins = ({ records }: History, target: ReleaseRecord): boolean =>
@@ -54,7 +55,7 @@ export function makeRollback(history: History, { target, services }: WayBack, lo
   const present = specsByName(history.state);
   const byName = new Map(running.map((service) => [service.Spec.Name, service]));
 
-  const wanted = withoutJobRuns(history, services);
+  const wanted = withoutJobRuns(history, restoreWithheld(history, target, services));
   const paused = wanted.filter((spec) => hasPausedAt(spec, history, byName.get(spec.Name), present.get(spec.Name)));
   const state = wanted.map((spec) => (paused.includes(spec) ? (present.get(spec.Name) ?? spec) : spec));
 
@@ -74,14 +75,14 @@ export function makeRollback(history: History, { target, services }: WayBack, lo
   const removed = running.filter(({ Spec }) => !kept.has(Spec.Name));
   const paced = writes.filter(({ way }) => way === 'paced').map(({ spec }) => spec);
 
-  const { commit, defaulted } = target;
+  const { commit, defaulted, given } = target;
   return {
     history,
     target,
     state,
     prerequisites: new Map(),
     versions: [],
-    details: { commit, defaulted, restores: originOf(target), sendsLogins: loginOf !== undefined },
+    details: { commit, defaulted, given, restores: originOf(target), sendsLogins: loginOf !== undefined },
     prepare: (client) => prepareChange(client, (to) => write(to, writes, removed, loginOf), running),
     paced: paced.length > 0 ? { names: paced.map(({ Name }) => Name), prepare: (to) => endPace(to, paced) } : undefined,
     paused: paused.map(({ Name }) => Name),

@@ -63,7 +63,7 @@ export function recordsOfSavedStates(
   ) {
     const number = records.length + 1;
     const created = [...(records.at(-1)?.created ?? []), ...made.map((object) => ({ ...object, release: number }))];
-    const unknown = { defaulted: [], earlierBuilds: {}, secrets: {} };
+    const unknown = { defaulted: [], earlierBuilds: {} };
     const facts = factsOfResults[result];
     records.push({ stack, number, time, services: [...services], sendsLogins, created, ...unknown, ...facts });
   }

@@ -135,7 +135,9 @@ describe('swarmscope doctor', () => {
     expect(await doctor(['--host', host, '--wait', 'shop', '--timeout', '0s'])).toBe(1);
     await client.lab.step({ milliseconds: 60_000 });
     expect(await doctor(['--host', host, '--wait', 'shop'])).toBe(0);
-    expect(err).toMatch(/shop_web: 0\/1, starting\nSwarm: .*\n.*shop_web: 1\/1, well\n.*Examining the connections.*\n$/);
+    expect(err).toMatch(
+      /shop_web: 0\/1, starting\nSwarm: .*\n.*shop_web: 1\/1, well\n.*Examining the connections.*\n$/,
+    );
     expect(await doctor(['--host', host, '--wait', 'shpo'])).toBe(2);
     await expect(doctor(['--host', host, '--wait'])).rejects.toThrow('name of a stack');
     await expect(doctor(['--host', host, '--url', 'http://127.0.0.1/'])).rejects.toThrow('--url needs --wait');

@@ -25,7 +25,6 @@ export const toRecord = (number: number, services: StackState, more: Partial<Rel
   earlierBuilds: {},
   sendsLogins: false,
   created: [],
-  secrets: {},
   ...more,
 });
 

@@ -1,5 +1,6 @@
 import type { Service, ServiceSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
+import { keepVariableOrder } from '../../stack/compare/comparable';
 import type { ComposeConfig } from '../../stack/compose/types';
 import { stackLabel } from '../../stack/convert/namespace';
 import type { DeployedService, DeployOptions, StackHost } from '../../stack/deploy/deploy';
@@ -22,7 +23,12 @@ export async function prepareDeployment(
   client: EngineClient,
   { config, read, specs, ...options }: DeploymentInputs,
 ): Promise<PreparedChange<DeployedService[]>> {
-  const finish = specs && (async (spec: ServiceSpec) => withImageOf((specs.get(spec.Name) ?? spec).TaskTemplate, spec));
+  async function takeJudged(spec: ServiceSpec): Promise<ServiceSpec> {
+    const judged = specs?.get(spec.Name) ?? spec;
+    return keepVariableOrder(withImageOf(judged.TaskTemplate, spec), judged);
+  }
+
+  const finish = specs && takeJudged;
   const write = (to: EngineClient) => deployStack(to, config, { ...options, finish }, { read });
   const change = await prepareChange(client, write, options.running);
 

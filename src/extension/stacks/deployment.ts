@@ -29,7 +29,7 @@ export interface DeployResult {
 /** A stack's files, as they were read once. */
 export interface StackInputs extends ChosenStack {
   readonly loaded: LoadedStack;
-  readonly variables: Pick<Variables, 'env' | 'title'>;
+  readonly variables: Pick<Variables, 'env' | 'title' | 'variableFiles' | 'origins'>;
   readonly read: StackHost['read'];
   /** The variables of a converted stack whose values lack a part. */
   readonly cutVariables?: readonly string[] | undefined;

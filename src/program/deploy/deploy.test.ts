@@ -165,7 +165,10 @@ it('an edited secret is rolled out, unless a database would keep its old passwor
 
   fs.writeFileSync(`${folder}/key`, 'two');
   const rotated = await start('--yes', '-c', 's.yml', 'shop');
-  expect([rotated.status, rotated.out]).toEqual([0, expect.stringContaining('secrets: shop_key → shop_key_v2')]);
+  expect([rotated.status, rotated.out]).toEqual([
+    0,
+    expect.stringContaining('key has changed: shop_key → shop_key_v2'),
+  ]);
   expect(rotated.out).not.toMatch(/another order|the setting secrets/);
 
   fs.writeFileSync(`${folder}/password`, 'two');
@@ -180,6 +183,9 @@ it('a refusal names its remedy, and not the engine’s error', async () => {
   for (const services of [{ a: pair(1).a }, { a: pair(2).a }])
     expect((await release(services, '--yes')).out).toMatch(/shop_b.*--prune/);
 
+  vi.stubEnv('NOT_SET', '2');
+  await release({ a: { image: 'acme/a:$NOT_SET' } }, '--yes');
+  vi.stubEnv('NOT_SET', undefined);
   for (const image of ['acme/a:$NOT_SET', `acme/a:\${NOT_SET:?}`, `acme/a:\${NOT_SET:-7}`]) {
     const { status, out } = await release({ a: { image } }, '--yes');
     expect([status, out]).toEqual([1, expect.stringMatching(/NOT_SET.*--variables or\s+under\s+"variables"/s)]);

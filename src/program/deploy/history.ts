@@ -22,8 +22,7 @@ export async function history(args: readonly string[]): Promise<number> {
     refuseEmptyArguments(values, []);
     const stated = values.stack === undefined ? await readStatedStack(values, []) : undefined;
     const stack = stated?.stack ?? values.stack ?? '';
-    const place = values.host === undefined ? { context: stated?.settings.context, ...values } : values;
-    const [read] = await withSwarm(place, (client) => readHistories({ client }, [stack]));
+    const [read] = await withSwarm(values, (client) => readHistories({ client }, [stack]));
     if (!read?.records.length) throw new Error(`the swarm has no stack ${stack}`);
 
     const all = listReleases(read, values['show-values'] === true);

@@ -15,7 +15,7 @@ export const defaultedValue: Cause = {
     title: 'A default replaces a running value',
     what: 'A variable isn’t set, and its default differs from the value that the running service has.',
     details: [
-      'A default that you have only edited is fine, if `swarmscope deploy` has sent the running release with the earlier one.',
+      'A default that you have only edited is fine, if `swarmscope deploy` has sent the running release with the earlier one. So is a fixed value that becomes a default, unless it is a credential.',
       'If the project file lists a file of variables that is missing, a default in a new service or a new setting counts too.',
     ],
     fix: 'Export the variable before you deploy, because `docker stack deploy` doesn’t read `.env`.',

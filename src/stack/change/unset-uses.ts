@@ -12,6 +12,7 @@ import { lookupIn } from '../compose/template';
 import type { ComposeConfig } from '../compose/types';
 import { scopedName } from '../convert/namespace';
 import { wantedSpec } from '../convert/wanted-spec';
+import type { ReleaseRecord } from '../releases/record';
 import { readRecords } from '../releases/record';
 import { listForeignChanges, listPossibleSources, readState, servicesOfStack } from '../releases/state';
 import type { Path } from '../yaml/values';
@@ -28,9 +29,13 @@ const listDefaultUses = (loaded: LoadedStack, env: Variables): Use[] =>
 
 const namesOf = (uses: readonly Use[]): string[] => [...new Set(uses.map(({ name }) => name))].sort();
 
-/** Returns the names of the variables that expand to their defaults. */
-export const listDefaultedVariables = (loaded: LoadedStack, env: Variables): string[] =>
-  loaded.refusal === undefined ? namesOf(listDefaultUses(loaded, env).filter(({ fallback }) => fallback)) : [];
+/** Returns the names of the variables that expand to their defaults, and of those that have a value. */
+export function describeVariables(loaded: LoadedStack, env: Variables) {
+  if (loaded.refusal !== undefined) return { defaulted: [], given: [] };
+
+  const defaulted = namesOf(listDefaultUses(loaded, env).filter(({ fallback }) => fallback));
+  return { defaulted, given: namesOf(listUses(loaded).filter(({ name }) => lookupIn(env)(name))) };
+}
 
 /** Returns the uses of unset variables that give nothing. */
 export const emptiedVariables = (loaded: LoadedStack, env: Variables): Use[] =>
@@ -109,14 +114,22 @@ function replacesValue({ changes, use }: ChangedUse, env: Variables): boolean {
 }
 
 /** Returns a test for whether the records show that a variable had no value in the running release either. */
-function findNeverSet(cluster: ClusterView, { stack }: StackWithValues): (changed: ChangedUse) => boolean {
+function findNeverSet(cluster: ClusterView, { stack, loaded }: StackWithValues): (changed: ChangedUse) => boolean {
   const records = attempt(() => readRecords(cluster.records ?? [], stack)) ?? [];
   const sources = listPossibleSources(records);
   if (sources.length === 0) return () => false;
 
   const foreign = listForeignChanges(readState(cluster, stack), records);
-  return ({ use, service }) =>
-    !foreign.includes(service) && sources.every(({ defaulted }) => defaulted.includes(use.name));
+  const used = namesOf(listUses(loaded));
+
+  // A fixed value may have become a variable. But if a variable has gone, this may be its new name.
+  const isNewVariable = ({ given }: ReleaseRecord, changed: ChangedUse) =>
+    given?.every((name) => name !== changed.use.name && used.includes(name)) &&
+    hadValue(changed) &&
+    !losesCredential(changed);
+  return (changed) =>
+    !foreign.includes(changed.service) &&
+    sources.every((source) => source.defaulted.includes(changed.use.name) || isNewVariable(source, changed));
 }
 
 /** A default of a variable that has never been set was only edited, so no value is lost. */

@@ -11,7 +11,7 @@ import type { ReleaseFacts } from './facts';
 import { decodeFacts, encodeFacts } from './facts';
 import { isReleaseRecord, recordName, releaseLabel } from './labels';
 
-export const recordVersion = 1;
+export const recordVersion = 2;
 
 /** In bytes. Older engines refuse a larger config. */
 const maxPackedSize = 500 * 1_024 - 1;
@@ -45,7 +45,7 @@ const health = z.enum(['well', 'open', 'sick']);
 export type Health = z.output<typeof health>;
 
 const contents = z.object({
-  version: z.literal(recordVersion),
+  version: z.literal([1, recordVersion]),
   stack: z.string(),
   number: z.int().check(z.positive()),
   /** The start of the release, on the engine's clock. */
@@ -67,8 +67,12 @@ const contents = z.object({
   sendsLogins: z.boolean(),
   /** The networks, secrets and configs that this release or an earlier one has created. */
   created: z.array(createdObject),
-  /** A slow, salted hash of each secret's contents, by the secret's name. */
-  secrets: z.record(z.string(), z.string()),
+  /** The variables of the files that had a value. Format 1 lacks them. */
+  given: z.optional(z.array(z.string())),
+  /** The services in whose specs `(hidden)` stands for a value that a secret has now. */
+  withheld: z.optional(z.array(z.string())),
+  /** Format 1 has a hash of each secret here. It is read only so that the record can be written again without it. */
+  secrets: z.optional(z.record(z.string(), z.string())),
 });
 
 export type RecordContents = Omit<z.output<typeof contents>, 'version'>;

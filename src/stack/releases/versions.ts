@@ -1,6 +1,4 @@
 // Docker can't change the contents of a secret or a config, so `deploy` gives edited contents the next version's name.
-import { scryptAsync } from '@noble/hashes/scrypt.js';
-import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
 import { isEqual } from 'es-toolkit/predicate';
 import type { SecretSpec, ServiceSpec } from '../../api';
 import type { Placeholder } from '../../formats/placeholder-contents';
@@ -13,6 +11,7 @@ import type { LoadedStack } from '../compose/load';
 import type { ComposeConfig } from '../compose/types';
 import { scopedName } from '../convert/namespace';
 import { convertSecret } from '../convert/objects';
+import type { CompareSecret } from '../deploy/compare-secret';
 import type { StackHost } from '../deploy/deploy';
 import { baseName } from '../project/disk';
 import { fitsFingerprint } from '../snapshot/fingerprint';
@@ -25,12 +24,6 @@ export type ContentKind = 'secrets' | 'configs';
 /** The engine refuses a longer name. */
 const maxNameLength = 64;
 
-/** Each guess at a secret costs 32 MB of memory, and about a tenth of a second. */
-const hashCost = { N: 2 ** 15, r: 8, p: 1, dkLen: 16, asyncTick: 8 };
-
-const hashSecret = async (contents: Uint8Array, salt = bytesToHex(randomBytes(16))): Promise<string> =>
-  `${salt}:${bytesToHex(await scryptAsync(contents, salt, hashCost))}`;
-
 export const listMounted = ({ TaskTemplate: { ContainerSpec } }: ServiceSpec, kind: ContentKind): string[] =>
   (kind === 'secrets'
     ? ContainerSpec?.Secrets?.map(({ SecretName }) => SecretName)
@@ -41,8 +34,8 @@ export interface StackOnSwarm {
   readonly loaded: LoadedStack;
   readonly read: StackHost['read'];
   readonly cluster: ClusterView;
-  /** The secrets whose contents the engine has just refused as changed. */
-  readonly refusedSecrets?: ReadonlySet<string> | undefined;
+  /** Without this, a secret that exists counts as unchanged. */
+  readonly compareSecret?: CompareSecret | undefined;
 }
 
 /** The object of the swarm that has, or gets, the contents of one file. */
@@ -52,8 +45,6 @@ export interface Version {
   readonly key: string;
   readonly declared: string;
   readonly name: string;
-  /** The slow hash of a secret. */
-  readonly hash?: string | undefined;
   /** The base name of its file. A secret that a driver provides has none. */
   readonly file?: string | undefined;
   /** The version that runs now, if this one differs. It equals `name` if the object can't get another version. */
@@ -110,20 +101,18 @@ async function chooseVersion(
   const family = listVersions(object, files);
   const [current, ...earlier] = family;
   const placeholder = contents && findPlaceholderContents(contents);
-  const hash = kind === 'secrets' && contents ? await hashSecret(contents, findSalt(family, files)) : undefined;
   const findNextName = () => chooseNextName(object, family, reserved, files);
   if (current === undefined) {
     const isFirst = !listRecordedNames(kind, files).includes(declared);
-    return { ...object, hash, name: isFirst ? declared : (findNextName() ?? declared), placeholder };
+    return { ...object, name: isFirst ? declared : (findNextName() ?? declared), placeholder };
   }
 
   const match = contents ? await matchContents(kind, current, contents, files) : {};
   const hasSettings = (name: string) => hasSameSettings(kind, name, spec, cluster);
-  const known = match?.form ? readHashes(files)[current] : hash;
   if (match && hasSettings(current))
-    return { ...object, ...match, hash: known, name: current, ...(match.isAssumed && { placeholder }) };
+    return { ...object, ...match, name: current, ...(match.isAssumed && { placeholder }) };
 
-  const changed = { ...object, hash, replaces: current, isEdited: !match, placeholder };
+  const changed = { ...object, replaces: current, isEdited: !match, placeholder };
   for (const name of earlier.filter(hasSettings))
     if (!contents || (await hasContents(kind, name, contents, files))) return { ...changed, name };
 
@@ -150,19 +139,13 @@ async function matchContents(kind: ContentKind, name: string, contents: Uint8Arr
   return undefined;
 }
 
-const readHashes = ({ cluster, stack }: StackOnSwarm) =>
-  readRecords(cluster.records ?? [], stack).at(-1)?.secrets ?? {};
-
-const findSalt = (family: readonly string[], files: StackOnSwarm) =>
-  family.flatMap((name) => readHashes(files)[name]?.split(':', 1) ?? [])[0];
-
 /** Returns undefined if nothing can tell. */
 async function hasContents(kind: ContentKind, name: string, contents: Uint8Array, files: StackOnSwarm) {
   if (kind === 'configs') return compareConfig(name, contents, files.cluster);
-  if (contents.length === 0 || files.refusedSecrets?.has(name)) return false;
+  if (contents.length === 0) return false;
 
-  const hash = readHashes(files)[name];
-  return hash === undefined ? undefined : hash === (await hashSecret(contents, findSalt([name], files)));
+  const secret = files.cluster.secrets?.find(({ Spec }) => Spec.Name === name);
+  return secret && files.compareSecret?.(secret, contents);
 }
 
 /** An update changes only the labels, and the engine drops these settings without an error. A snapshot lacks them. */

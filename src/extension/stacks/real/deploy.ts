@@ -76,11 +76,11 @@ function makeDialog(app: App, deployment: Deployment, agreed: FileProposal | und
     button: t('Deploy'),
     agreed,
     again: (shown) => deployForUser(app, deployment, shown?.registry, shown),
-    describe({ release: { history, loaded: versioned } }, { steps }) {
+    describe({ release: { history, loaded: versioned, versions } }, { steps }) {
       const newest = history.records.at(-1);
       const isHalfWay = newest?.written === 'partly';
       return {
-        changes: deploymentChanges(steps, history.cluster, versioned.config, stack),
+        changes: deploymentChanges(steps, history.cluster, versioned.config, stack, versions),
         notes: [
           t('Files: {0}', files.map(shownPath).join(', ')),
           ...(usesVariables(loaded) ? [variables.title] : []),

@@ -425,7 +425,7 @@ it('the dialog has harm if the stack loses the host name of the project’s url,
   expect([await harmWith('http://shop.test/'), await harmWith('http://other.test/')]).toEqual([true, false]);
 });
 
-it('a secret that another tool has made with other contents gets its next version after a new forecast', async () => {
+it('a secret that another tool has made with other contents gets its next version', async () => {
   await engine.secrets.create({
     Name: 'key_token',
     Data: btoa('old'),

@@ -119,8 +119,8 @@ export class EditorSurface implements Surface {
     const { app, client, dialog } = this;
     if ('outdated' in question) {
       const { reason, found } = question.outdated;
-      // A program has asked for its file's secret, but not for another client's change to be replaced.
-      if (!dialog) return found.changedSecret !== undefined || Promise.reject(question.outdated);
+      // A program hasn't asked for another client's change to be replaced.
+      if (!dialog) return Promise.reject(question.outdated);
       return wantsNewForecast(
         app,
         found.conflicts ? conflictLines(found.conflicts, knownObjects(app)) : [editorText(reason)],

@@ -13,5 +13,11 @@ export const withVersion =
   (cause: Cause) =>
   ({ version, ...facts }: VersionedDeployment): string[] => {
     const first = { kind: 'secrets', key: 'key', declared: 'shop_key', name: 'shop_key', file: 'key.txt' } as const;
-    return onCopy(cause)({ isTried: true, services: [], stack: 'shop', versions: [{ ...first, ...version }], ...facts });
+    return onCopy(cause)({
+      isTried: true,
+      services: [],
+      stack: 'shop',
+      versions: [{ ...first, ...version }],
+      ...facts,
+    });
   };

@@ -9,6 +9,8 @@ import type { NamesByID } from '../../../stack/compare/predefined';
 import { emptyConfig } from '../../../stack/compose/load';
 import type { ComposeConfig } from '../../../stack/compose/types';
 import { scopedName } from '../../../stack/convert/namespace';
+import type { Version } from '../../../stack/releases/versions';
+import { joinVersionChanges } from '../../plan/version-changes';
 import { createdID, isRollback } from '../forecast/requests';
 import type { Step } from './prepare';
 
@@ -58,9 +60,15 @@ export function deploymentChanges(
   cluster: ClusterView,
   config: ComposeConfig,
   stack: string,
+  versions?: readonly Version[],
 ): Change[] {
   const compared = compareStack(cluster, config, stack);
-  const fields = new Map(compared.map((found) => [scopedName(stack, found.service), found.fields]));
+  const fields = new Map(
+    compared.map((found) => [
+      scopedName(stack, found.service),
+      joinVersionChanges(found.fields, { stack, config, versions }),
+    ]),
+  );
   const services = steps.filter(({ kind }) => kind === 'services');
   const others = steps.filter(({ kind }) => kind !== 'services');
   return [
