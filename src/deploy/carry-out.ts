@@ -16,7 +16,7 @@ import { pollStack } from '../trials/doctor/poll-stack';
 import type { PreparedChange, Step } from '../trials/run/prepared/prepare';
 import { compareSecretsOn } from './attempts';
 import { listUnneeded, removeObjects } from './clean-up';
-import { persist } from './clock';
+import { awaitLeader, persist } from './clock';
 import { ExpectedState } from './expected-state';
 import { awaitRest, listEndangeredJobs } from './jobs';
 import type { Look } from './look';
@@ -207,6 +207,7 @@ class Sending {
       stopsAtRefusal: true,
       signal: progress.signal,
       pause: () => run.clock.sleep(pauseTime),
+      retry: (send) => awaitLeader(run.clock, send),
       mayProceed: (step) => mayProceed(step).catch((error: unknown) => this.#breakOff(error) ?? false),
       onStep: (step) => void progress.tell({ kind: 'step', step }),
       afterStep: (step) => expected.add([step]),

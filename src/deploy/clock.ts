@@ -34,6 +34,13 @@ function countAttempts(error: unknown): number {
 export const outlastElection = <Result>(clock: Clock, request: () => Promise<Result>): Promise<Result> =>
   persist(clock, request, (error) => (isElectionError(messageOf(error)) ? maxAttempts.election : 1));
 
+/** Only this error proves that the engine hasn't made a change. */
+const noLeader = /does not have a leader/;
+
+/** Repeats a write that the engine has refused for lack of a leader. */
+export const awaitLeader = <Result>(clock: Clock, write: () => Promise<Result>): Promise<Result> =>
+  persist(clock, write, (error) => (noLeader.test(messageOf(error)) ? maxAttempts.election : 1));
+
 /** Repeats a request while the swarm has no leader, and after a lost connection. Sending it twice must be harmless. */
 export async function persist<Result>(
   clock: Clock,

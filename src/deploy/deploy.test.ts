@@ -270,6 +270,15 @@ it.each([
   expect((await stack.deploy(pair(1), { client: through, wait })).outcome).toBe(outcome);
 });
 
+it.each([
+  ['The swarm does not have a leader.', 'well'],
+  ['node lost leader status', 'stopped'],
+])('a write is repeated only if it surely hasn’t arrived (%s)', async (message, outcome) => {
+  let left = 3;
+  const through = intercept((request) => (isUpdateOfService(request) && left-- > 0 ? refusal(500, message) : undefined));
+  expect((await newStack().deploy(pair(1), { client: through })).outcome).toBe(outcome);
+});
+
 it('a failure stays one if the last look fails too', async () => {
   const stack = newStack();
   let isCut = false;

@@ -1,4 +1,4 @@
-// A rollback of `swarmscope deploy` is as gentle as Docker's own, and stops a failed job, on real engines.
+// A rollback of `swarmscope deploy` is as gentle as Docker's own, and stops a failed job, on real engines. They also compare a secret.
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 
@@ -82,6 +82,26 @@ export default async function test(swarm, step) {
       await swarm.docker('stack', 'rm', stack);
     });
   }
+
+  await step('the engine tells whether a secret has changed, and the question changes nothing', async () => {
+    const file = { services: { web: { ...onData(1, serve), secrets: ['key'] } }, secrets: { key: { file: 'key' } } };
+    const path = swarm.write('keyed.yml', JSON.stringify({ ...file, volumes: { data: {} } }));
+    async function deployWith(contents) {
+      swarm.write('key', contents);
+      const { status, out, err } = await deploy('keyed', path);
+      assert.equal(status, 0, out + err);
+
+      const ids = (await swarm.docker('secret', 'ls', '--quiet')).trim().split('\n');
+      const secrets = JSON.parse(await swarm.docker('secret', 'inspect', ...ids));
+      return secrets.map(({ Spec, Version }) => `${Spec.Name} ${Version.Index}`).sort();
+    }
+
+    const first = await deployWith('one\n');
+    assert.deepEqual(await deployWith('one\n'), first);
+    assert.deepEqual(await deployWith('one\r\n'), first);
+    assert.match((await deployWith('two\n')).join(), /^keyed_key \d+,keyed_key_v2 \d+$/);
+    await swarm.docker('stack', 'rm', 'keyed');
+  });
 
   await step('a failed migration stops trying after the rollback', async () => {
     const files = (tag) => ({

@@ -35,6 +35,8 @@ export interface ApplyOptions {
   readonly onStep?: ((step: Step) => void) | undefined;
   /** Runs before each step. If it returns false, neither that step nor a later one is sent. */
   readonly mayProceed?: (step: Step) => Promise<boolean>;
+  /** Calls `send`, and calls it again after an error that is worth it. */
+  readonly retry?: <Result>(send: () => Promise<Result>) => Promise<Result>;
   readonly afterStep?: (step: SentStep) => void;
   /** Waits for a moment, in which stopped tasks may leave their networks. */
   readonly pause: () => Promise<unknown>;
@@ -88,7 +90,8 @@ export async function sendSteps<T>(
     const stopsTasks = sent.some(({ kind }) => kind === 'services');
     try {
       options.onStep?.(step);
-      const outcome = await sendStep(client, { ...step, request }, stopsTasks ? options.pause : undefined);
+      const send = () => sendStep(client, { ...step, request }, stopsTasks ? options.pause : undefined);
+      const outcome = await (options.retry?.(send) ?? send());
       if ('now' in outcome) conflicts.push(outcome);
       else {
         sent.push(outcome);
