@@ -18,3 +18,13 @@ export interface RepeatedError {
   /** True if the logs show that it began with the awaited deployment, and it has outlasted a server's start. */
   readonly isNew: boolean;
 }
+
+/** A site that a proxy has served, and for which it now finds no route. */
+export interface RemovedSite {
+  readonly proxy: Service;
+  /** Its host names, or the router's name if the log has none. */
+  readonly site: string;
+  readonly router: string;
+  /** The number of requests that got 404. */
+  readonly count: number;
+}

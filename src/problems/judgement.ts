@@ -23,6 +23,8 @@ export type Excuse =
   | 'unusable-mount'
   | 'unknown-age'
   | 'unsure'
+  | 'unproven'
+  | 'other-stack'
   | 'simulated-swarm'
   | 'only-in-files'
   | 'settled'

@@ -46,6 +46,8 @@ export interface Problem {
   readonly services?: readonly string[] | undefined;
   /** The service or other object that has to change, if it may be another one. */
   readonly subject?: { readonly name: string } | undefined;
+  /** The service whose image shows the problem, if that isn't the affected one. */
+  readonly server?: string | undefined;
   /** The host name that it concerns. */
   readonly host?: string | undefined;
   /** The line to look at comes first. */

@@ -49,6 +49,18 @@ export interface UsualSymptom {
   readonly manual: string;
 }
 
+/**
+ * What proves a failure or a harm before the change runs.
+ * - `docker`: Docker's own rules.
+ * - `files`: what the user's files state.
+ * - `swarm`: what the swarm shows.
+ * - `server`: what we know about the server in an image, unless a Dockerfile changes how it starts or what it reads.
+ * - `programs`: the list of an image's programs, with those that its Dockerfile adds.
+ * - `data` and `credentials`: no run can bring them back, so they need no proof.
+ * - `run`: only the real run.
+ */
+export type Proof = 'docker' | 'files' | 'swarm' | 'server' | 'programs' | 'data' | 'credentials' | 'run';
+
 export interface Cause extends FileRules, CopyRules, SwarmRules {
   /** A code never changes its meaning, because users filter by it. */
   readonly code: string;
@@ -62,6 +74,8 @@ export interface Cause extends FileRules, CopyRules, SwarmRules {
 
   /** The level of its sure problems, for its page and for the effects of a change. A rule may know better. */
   readonly level?: Level;
+  /** `proofs.ts` has the default of its family. The judge makes a doubt of a problem that lacks its proof. */
+  readonly provenBy?: Proof;
   /** The end of a plan's first line, after "but". The default is the title in lower case. */
   readonly clause?: string;
   /** True if the first line has that clause even when the problem stops nothing. */

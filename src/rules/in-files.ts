@@ -35,6 +35,8 @@ export interface FileFacts {
   readonly isOwnDeployment: boolean | undefined;
   /** The absolute paths of the files that a checkout is meant to lack, such as those that Git ignores. */
   readonly meantAbsent: ReadonlySet<string> | undefined;
+  /** The absolute paths of the relative mounts that the checkout lacks. */
+  readonly absentMounts: ReadonlySet<string> | undefined;
   /** True if the user named only the override file, and `baseFileOf` found its base. */
   readonly isBaseAssumed: boolean;
 

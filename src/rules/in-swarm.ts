@@ -1,6 +1,6 @@
 // The signatures of the rules about a running swarm. A rule finds only its own cause, and the runner adds the code.
 import type { Service } from '../api';
-import type { RepeatedError } from '../observation/logged-errors';
+import type { RemovedSite, RepeatedError } from '../observation/logged-errors';
 import type { Observation } from '../observation/observation';
 import type { ProbedNetwork } from '../observation/probed';
 import type { ServiceView } from '../observation/slots';
@@ -48,6 +48,7 @@ export interface ReportScope extends SwarmScope {
   }[];
   /** The worst repeated error of each service, unless it belongs to a connection. */
   readonly errors?: readonly RepeatedError[] | undefined;
+  readonly removedSites?: readonly RemovedSite[] | undefined;
   /** The proxies through which requests from outside arrive. */
   readonly proxies: { readonly containers: readonly PlainContainer[]; readonly services: readonly Service[] };
   /** The first problem about failing tasks, by the ID of its service. */

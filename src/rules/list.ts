@@ -36,6 +36,7 @@ import { firstStartSetting } from './data/first-start-setting';
 import { ignoredVolumeEdit } from './data/ignored-volume-edit';
 import { localData } from './data/local-data';
 import { localPath } from './data/local-path';
+import { missingMount } from './data/missing-mount';
 import { movedData } from './data/moved-data';
 import { noVolume } from './data/no-volume';
 import { sharedData } from './data/shared-data';
@@ -60,9 +61,11 @@ import { loginNotSent } from './images/registry-auth';
 import { ambiguousName } from './names/ambiguous-name';
 import { badNameServer } from './names/bad-name-server';
 import { engineSideName } from './names/engine-side-name';
+import { formerTaskName } from './names/former-task-name';
 import { ignoredName } from './names/ignored-name';
 import { namesLost } from './names/lost-names';
 import { neededName } from './names/name';
+import { nameCollision } from './names/name-collision';
 import { nameMissing } from './names/name-missing';
 import { needsAllTasks } from './names/needs-all-tasks';
 import { noSharedNetwork } from './names/no-shared-network';
@@ -83,6 +86,7 @@ import { gossipPortClosed } from './networks/gossip-port-closed';
 import { ignoredNetworkEdit } from './networks/ignored-network-edit';
 import { largePackets } from './networks/large-packets';
 import { localNetwork } from './networks/local-network';
+import { meshAddress } from './networks/mesh-address';
 import { meshFailed } from './networks/mesh-failed';
 import { meshWithoutIpv6 } from './networks/mesh-without-ipv6';
 import { misspeltNetwork } from './networks/misspelt-network';
@@ -102,6 +106,7 @@ import { labelsLost } from './nodes/labels-lost';
 import { managerDown } from './nodes/manager-down';
 import { noManager } from './nodes/no-manager';
 import { nodeDown } from './nodes/node-down';
+import { nodeDrained } from './nodes/node-drained';
 import { nodeReplaced } from './nodes/node-replaced';
 import { quorumLost } from './nodes/quorum-lost';
 import { singleManager } from './nodes/single-manager';
@@ -151,6 +156,7 @@ import { proxyError } from './routes/proxy-error';
 import { proxyHealthCheck } from './routes/proxy-health-check';
 import { proxyStopped } from './routes/proxy-stopped';
 import { redirectLoop } from './routes/redirect-loop';
+import { removedSite } from './routes/removed-site';
 import { routeNotEnabled } from './routes/route-not-enabled';
 import { severalOrderers } from './routes/several-orderers';
 import { siteFailed } from './routes/site-failed';
@@ -165,10 +171,12 @@ import { wrongNetworkLabel } from './routes/wrong-network-label';
 import { wrongService } from './routes/wrong-service';
 import { firstStartPassword } from './secrets/first-start-password';
 import { fixedContents } from './secrets/fixed-contents';
+import { lastLineBreak } from './secrets/last-line-break';
 import { loginRefused } from './secrets/login-refused';
 import { lostFile } from './secrets/lost-file';
 import { missingObject } from './secrets/missing-object';
 import { missingSecret } from './secrets/missing-secret';
+import { mountedElsewhere } from './secrets/mounted-elsewhere';
 import { otherPassword } from './secrets/other-password';
 import { placeholderContents } from './secrets/placeholder-contents';
 import { replacedSecret } from './secrets/replaced-secret';
@@ -176,6 +184,7 @@ import { secretAsPassword } from './secrets/secret-as-password';
 import { sharedContents } from './secrets/shared-contents';
 import { unreadConfig } from './secrets/unread-config';
 import { unreadableSecret } from './secrets/unreadable-secret';
+import { untriedLogin } from './secrets/untried-login';
 import { badDescription } from './syntax/bad-description';
 import { badName } from './syntax/bad-name';
 import { badValue } from './syntax/bad-value';
@@ -253,6 +262,7 @@ import { nestedDefault } from './variables/nested-default';
 import { repeatedKey } from './variables/repeated-key';
 import { shellValue } from './variables/shell-value';
 import { swallowedText } from './variables/swallowed-text';
+import { unfilledTemplate } from './variables/unfilled-template';
 import { unreadableEnv } from './variables/unreadable-env';
 import { unsetVariable } from './variables/unset-variable';
 
@@ -283,6 +293,7 @@ export const families = {
     unsetVariable,
     swallowedText,
     containerVariable,
+    unfilledTemplate,
     nestedDefault,
     lostDollar,
     keptQuotes,
@@ -300,11 +311,14 @@ export const families = {
     placeholderContents,
     sharedContents,
     secretAsPassword,
+    lastLineBreak,
     missingSecret,
     unreadableSecret,
     unreadConfig,
+    mountedElsewhere,
     otherPassword,
     loginRefused,
+    untriedLogin,
     firstStartPassword,
   ],
   images: [
@@ -337,8 +351,10 @@ export const families = {
     ownNameTooLate,
     badNameServer,
     staleRecord,
+    formerTaskName,
     staleAlias,
     nameMissing,
+    nameCollision,
     namesLost,
     neededName,
   ],
@@ -390,6 +406,7 @@ export const families = {
     standbyRoute,
     behindLogin,
     lostHost,
+    removedSite,
     errorResponses,
     siteFailed,
     keptConnection,
@@ -432,11 +449,13 @@ export const families = {
     meshWithoutIpv6,
     vipFailed,
     meshFailed,
+    meshAddress,
   ],
   data: [
     anonymousVolume,
     localData,
     localPath,
+    missingMount,
     changingHostname,
     sharedData,
     dataLeftBehind,
@@ -496,6 +515,7 @@ export const families = {
   nodes: [
     managerDown,
     nodeDown,
+    nodeDrained,
     labelsLost,
     nodeReplaced,
     quorumLost,

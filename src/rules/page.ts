@@ -1,7 +1,9 @@
 // Writes a cause's page as Markdown.
-import type { Cause, Page } from './cause';
+import { breaks } from '../problems/level';
+import type { Cause, Page, Proof } from './cause';
 import { causeOf } from './codes';
 import { causes } from './list';
+import { findProof } from './proofs';
 
 const frame = { rule: 'The rule', fix: 'Fix', code: 'Code: {0}' };
 
@@ -51,10 +53,25 @@ export function pageText(code: string, translate = asWritten): string | undefine
   return `${[...pageBlocks(cause.page, [], translate), `*${note}*`].join('\n\n')}\n`;
 }
 
+const proofSentences: Readonly<Record<Proof, string>> = {
+  docker: 'Docker’s rules prove it.',
+  files: 'The files prove it.',
+  swarm: 'The swarm proves it.',
+  server: 'It is only a doubt if the image is unknown, or if a Dockerfile changes its server.',
+  programs: 'It is only a doubt if the image’s programs are unknown.',
+  data: 'It needs no proof, because no run brings data back.',
+  credentials: 'It needs no proof, because it concerns credentials.',
+  run: 'Only the real run can prove it.',
+};
+
 /** Returns the sentences that say what a cause does to a plan and to a connection. */
-export function effectSentences({ level, isRemark, connectionResult }: Cause): string[] {
+export function effectSentences(cause: Cause): string[] {
+  const { level, isRemark, connectionResult, provenBy } = cause;
+  const proof = level && breaks({ level }) ? findProof(cause) : provenBy;
+
   return [
     ...(level ? [`Its usual level is ${level}.`] : []),
+    ...(proof ? [proofSentences[proof]] : []),
     ...(isRemark ? ['It never changes the exit status of a plan.'] : []),
     ...(connectionResult ? [`The usual result of such a connection is "${connectionResult}".`] : []),
   ];

@@ -1,4 +1,4 @@
-// Each symptom with the causes that can have it, the most usual one first.
+// Each symptom with the causes that can have it, the most usual one first. A case of a wider cause comes before that.
 
 import type { Cause, UsualSymptom } from './cause';
 import type { Answer } from './connection-symptom';
@@ -7,6 +7,7 @@ import { noTask, unavailable } from './connections/no-task';
 import { noWayOut } from './connections/no-way-out';
 import { answerStalls, slowServer } from './connections/slow-server';
 import { noRegistryAuth } from './images/no-registry-auth';
+import { formerTaskName } from './names/former-task-name';
 import { ignoredName } from './names/ignored-name';
 import { noSharedNetwork, unresolvedName } from './names/no-shared-network';
 import { outsideNameServer } from './names/outside-name-server';
@@ -48,6 +49,7 @@ export interface ListedSymptom extends UsualSymptom {
 }
 
 const ofNames = [
+  formerTaskName,
   noSharedNetwork,
   unknownName,
   ignoredName,

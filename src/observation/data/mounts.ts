@@ -27,7 +27,8 @@ export function dataPlaceOf(
   if (mount.ReadOnly || (Type === 'volume' && isRedisCache(container, Source !== '', images))) return 'disposable';
 
   const isServerData = holdsServerData(mount, container, images);
-  if (!isServerData && holdsCacheOrLogs(mount, container, images)) return 'disposable';
+  if (!isServerData && (holdsCacheOrLogs(mount, container, images) || holdsBuildOutput(mount, container)))
+    return 'disposable';
 
   switch (Type) {
     case 'bind':
@@ -52,15 +53,35 @@ export const isPerTask = ({ Source = '' }: Mount): boolean => taskTemplate.test(
 /** Matches settings and scripts, which programs only read, even from a writable mount. */
 const settingsFile = /\.(?:conf|cnf|cfg|ini|ya?ml|toml|sh|sql)$|\/(?:Caddyfile|conf\.d\/?)$|^\/docker-entrypoint/;
 
-const folderSetting =
-  /(?:\bPGDATA=|--(?:data[-_]?dir|dbpath|dir|storage\.tsdb\.path)[= ]|(?<!\S)server (?=\/[^\s.{]+(?: -|$)))(\/[^\s"']+)/;
+const folderSetting = /(?:\bPGDATA=|--(?:data[-_]?dir|dbpath|dir|storage\.tsdb\.path)[= ])(\/[^\s"']+)/;
 
 /** Matches where servers usually keep their data, if their images declare no volume for it. */
 const usualDataFolder = /data$|^\/(?:var\/(?:lib|opt)|bitnami)\/[\w-]+$/;
 
 /** Returns the data folder that a server's variable or flag chooses. */
 export const chosenDataFolder = (container: ContainerSpec): string | undefined =>
-  folderSetting.exec([...(container.Env ?? []), commandLineOf(container)].join(' '))?.[1];
+  folderSetting.exec([...(container.Env ?? []), commandLineOf(container)].join(' '))?.[1] ?? findDrive(container);
+
+const driveList = /(?:(?<!\S)server |^MINIO_VOLUMES=)(.*)/gm;
+const optionWithValue = /(?<!\S)-(?!-(?:quiet|json|anonymous)\b)[\w.-]+[ =]\S+/g;
+/** Captures the folder of a drive, which a distributed server writes as an address. */
+const drive = /^(?:https?:\/\/[^/]+)?(\/[^.{]+)$/;
+const numberRange = /\{(\d+)\.{3}\d+\}/g;
+
+/** Returns one of the drives that a server such as MinIO gets as arguments. Each member may mount only its own. */
+function findDrive(container: ContainerSpec): string | undefined {
+  const settings = [commandLineOf(container), ...(container.Env ?? []).filter((pair) => pair.startsWith('MINIO_'))];
+  const words = [...settings.join('\n').matchAll(driveList)].flatMap(([, list = '']) =>
+    list
+      .replace(optionWithValue, '')
+      .replace(numberRange, '$1')
+      .split(/[\s"']+/),
+  );
+  const folders = words.flatMap((word) => drive.exec(word)?.[1] ?? []);
+
+  const isMounted = (folder: string) => container.Mounts?.some(({ Target }) => isAtOrBelow(folder, trimFolder(Target)));
+  return folders.find(isMounted) ?? folders[0];
+}
 
 /** True if each replica has its own files, in its own volume or in a folder that a variable's template names. */
 export const hasFilesPerSlot = (mount: Pick<Mount, 'Source'>, { Env = [] }: ContainerSpec): boolean =>
@@ -92,7 +113,9 @@ export const trimFolder = (path = ''): string => path.replace(trailingSlash, '')
 /** Returns the volumes that an image declares, without those for its caches and logs. */
 export function findDeclaredDataFolders(container: ContainerSpec, images?: string): string[] {
   const declared = containerFacts(container, images).dataFolders?.value ?? [];
-  return declared.filter((folder) => !cacheFolder.test(folder) && !logFolder.test(folder)).map(trimFolder);
+  return declared
+    .map(trimFolder)
+    .filter((folder) => ![cacheFolder, logFolder, toolFolder].some((one) => one.test(folder)));
 }
 
 const temporaryParent = /^\/tmp(?=\/)/;
@@ -110,7 +133,7 @@ export function holdsServerData({ Target }: Mount, container: ContainerSpec, ima
 
   // Servers such as Kafka, Loki and NATS keep their data in a folder under /tmp by default.
   const ownPart = target.replace(temporaryParent, '');
-  const isOtherPart = [cacheFolder, logFolder, settingsFile].some((pattern) => pattern.test(ownPart));
+  const isOtherPart = [cacheFolder, logFolder, toolFolder, settingsFile].some((pattern) => pattern.test(ownPart));
   const isUsual = usualDataFolder.test(target) || ownPart !== target;
   if (folders.length === 0) return isDatabase(container, images) && isUsual && !isOtherPart;
 
@@ -118,7 +141,7 @@ export function holdsServerData({ Target }: Mount, container: ContainerSpec, ima
 }
 
 const cacheName = /(?:^|[_.-])(?:caches?|te?mp)(?:$|[_.-])|cache$/i;
-const cacheFolder = /cache(?!t)|\/te?mp(?:\/|$)|^(?:\/var)?\/run(?:\/|$)|^\/var\/lib\/varnish|\/node_modules\/?$/i;
+const cacheFolder = /cache(?!t)|\/te?mp(?:\/|$)|^(?:\/var)?\/run(?:\/|$)|^\/var\/lib\/varnish/i;
 const logName = /(?:^|[_.-])logs?$/i;
 const logFolder = /\/logs?(?:\/|$)|\.log$/i;
 
@@ -132,6 +155,21 @@ function holdsCacheOrLogs({ Source = '', Target = '' }: Mount, container: Contai
   if (`${Target}/`.startsWith('/var/log/')) return true;
   if (storesLogs(container, images)) return false;
   return logFolder.test(Target) || (logName.test(name) && !isDatabase(container, images));
+}
+
+/** Matches the folders that only a build tool or a package manager writes. */
+const toolFolder = /\/(?:node_modules|\.(?:next|nuxt|svelte-kit|angular|astro|turbo|vite|gradle|m2|venv|pnpm-store))$/;
+/** Matches the names that such tools share with other programs. */
+const outputFolder = /\/(?:dist|_?build|target|vendor|deps|venv|obj|bin)$/;
+
+/** An anonymous volume directly inside the mounted source only keeps what a build writes out of the checkout. */
+function holdsBuildOutput({ Source, Target }: Mount, { Mounts = [] }: ContainerSpec): boolean {
+  const target = trimFolder(Target);
+  if (toolFolder.test(target)) return true;
+  if (Source || !outputFolder.test(target)) return false;
+
+  const parent = target.replace(outputFolder, '');
+  return Mounts.some((other) => other.Type === 'bind' && trimFolder(other.Target) === parent);
 }
 
 const systemFolder =

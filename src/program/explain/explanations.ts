@@ -1,6 +1,7 @@
-import { causesOfError } from '../../rules/codes';
+import { causesOfError, symptomOfError } from '../../rules/codes';
 import { causes } from '../../rules/list';
 import { fullPageText } from '../../rules/page';
+import { hiddenClient } from '../../rules/routes/hidden-client';
 
 export interface Explanation {
   readonly code: string;
@@ -16,9 +17,10 @@ export function allExplanations(): ReadonlyMap<string, Explanation> {
   return new Map(pages.map((page) => [page.code, page]));
 }
 
-/** Returns the pages of the causes behind a pasted error. */
+/** Returns the pages of the causes behind a pasted error. The mesh's address says more than the refusal around it. */
 export function explainError(text: string): Explanation | undefined {
-  const found = causesOfError(text);
+  const isOfMesh = symptomOfError(text)?.causes.includes(hiddenClient);
+  const found = causesOfError(text).filter((cause) => !isOfMesh || cause === hiddenClient);
   const [first] = found;
   return first && { code: first.code, title: first.page.title, markdown: found.map(fullPageText).join('\n\n') };
 }

@@ -294,7 +294,7 @@ export const commands = {
         text: 'Docker context of a swarm to test the error against. It is only read',
       },
       host: shared.targetSwarm.host,
-      all: { text: 'List all causes of a symptom, and not only the three likeliest' },
+      all: { text: 'List all causes of a symptom, and not only those to which the error points' },
       format: shared.format('json', 'markdown'),
     },
     notes: [

@@ -1,15 +1,18 @@
 import { defaultProfile, profileFor } from '../../api';
 import { runToCompletion } from '../../formats/steps';
+import type { ImageFacts } from '../../simulation/daemon/images/facts';
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
 import { findNewestEngine } from '../../stack/checks/cluster/newest-engine';
 import type { FileContents } from '../../stack/checks/contents';
 import { StackNames } from '../../stack/checks/discovery/names';
 import { Neighbours } from '../../stack/checks/discovery/neighbours';
 import { traefiksOf } from '../../stack/checks/discovery/traefik';
+import { serviceFacts } from '../../stack/checks/effective-service';
 import type { FileProblem } from '../../stack/checks/file-problem';
 import { StackView } from '../../stack/checks/stack-view';
 import type { DotEnv } from '../../stack/compose/dotenv';
 import type { LoadedStack } from '../../stack/compose/load';
+import { scopedName } from '../../stack/convert/namespace';
 import { shareFixes } from '../../stack/fixes/anchors';
 import { hasOneNode } from '../../stack/project/one-node';
 import { combinedConfig } from '../../stack/project/together';
@@ -62,6 +65,8 @@ export interface CheckOptions {
   readonly isOneNodeStated?: boolean | undefined;
   /** The absolute paths of the files that a checkout is meant to lack, such as those that Git ignores. */
   readonly meantAbsent?: ReadonlySet<string>;
+  /** The absolute paths of the relative mounts that the checkout lacks. */
+  readonly absentMounts?: ReadonlySet<string>;
 }
 
 /**
@@ -86,6 +91,8 @@ export interface StackProblems {
   readonly silenced: readonly FileProblem[];
   /** True if nothing suggests that the stack's swarm has several nodes. */
   readonly isOneNode?: boolean | undefined;
+  /** What the rules knew about the services' images, by the services' full names. */
+  readonly images?: ReadonlyMap<string, ImageFacts> | undefined;
 }
 
 /** Returns the problems of each stack that isn't a neighbour. Yields after each rule. */
@@ -103,6 +110,7 @@ export function* checkEachStack(
     isOneNode: ofProject,
     isOneNodeStated = false,
     meantAbsent,
+    absentMounts,
   }: CheckOptions = {},
 ): Generator<void, StackProblems[]> {
   // A task that the newest engine refuses would fail on its node.
@@ -147,6 +155,7 @@ export function* checkEachStack(
       loadsDotEnv,
       isOwnDeployment,
       meantAbsent,
+      absentMounts,
       isBaseAssumed,
       earlier: earlier?.get(view.loaded),
       cluster,
@@ -178,6 +187,7 @@ export function* checkEachStack(
       problems: distinctProblems(sorted(view, shareFixes(shown))),
       silenced: found.filter(isSilenced),
       isOneNode,
+      images: new Map(view.services.map(([key, service]) => [scopedName(shownName, key), serviceFacts(service)])),
     });
   }
   return results;

@@ -29,6 +29,7 @@ async function check(text: string, { base, cluster, dotEnv, files = {}, engine }
 
   return checkStacks([stack], {
     contents: new Map(Object.entries(files)),
+    absentMounts: new Set(Object.keys(files).filter((path) => files[path] === null)),
     ...(engine && { engine }),
     ...(cluster !== undefined && { cluster: readCluster(cluster) }),
   });

@@ -21,6 +21,8 @@ export interface Details {
   readonly fixes?: readonly Fix[];
   readonly related?: readonly { readonly view?: StackView; readonly path: Path; readonly message: Message }[];
   readonly host?: string;
+  /** The key of the service whose image shows the problem, if that is another one. */
+  readonly server?: string;
   readonly group?: FileProblem['group'];
   readonly isGeneral?: boolean;
   readonly isAboutCluster?: boolean;
@@ -95,6 +97,7 @@ export class Report {
       ...(path.length > 1 && { entry: String(path[1]) }),
       ...(path[0] === 'services' && { setting: nameSetting(view, path) }),
       ...(details.host && { host: details.host }),
+      ...(details.server && { server: scopedName(this.stack, details.server) }),
       ...(details.group && { group: details.group }),
       fixes: (details.fixes ?? [])
         .filter(({ steps }) => steps.length > 0 && !hasUnknownPart(steps))

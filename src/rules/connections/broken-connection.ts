@@ -7,6 +7,7 @@ import type { Cause, Description } from '../cause';
 export const brokenConnection: Cause = {
   code: 'broken-connection',
   level: 'harm',
+  provenBy: 'files',
   page: {
     title: 'A declared connection fails',
     what: 'A host name in a service’s settings, a route of a proxy or a published port doesn’t work on a copy of the swarm.',

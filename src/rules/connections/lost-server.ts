@@ -3,6 +3,7 @@ import type { Cause } from '../cause';
 export const lostServer: Cause = {
   code: 'lost-server',
   level: 'harm',
+  provenBy: 'files',
   clause: 'a connection loses its server',
   page: {
     title: 'A connection loses its server',

@@ -6,7 +6,8 @@ import { listServiceData } from './service-data';
 
 export const localPath: Cause = {
   code: 'local-path',
-  level: 'harm',
+  level: 'doubt',
+  provenBy: 'run',
   isAboutNodeData: true,
   inFiles: checkPaths,
   page: {
@@ -14,7 +15,7 @@ export const localPath: Cause = {
     what: 'Other nodes reject the task: "bind source path does not exist".',
     rule: 'docker stack deploy makes a relative path absolute, and copies nothing. Each node looks for that path on its own disk.',
     details: [
-      'A folder with data is reported here if the service is global or may run only on workers. Otherwise it is `local-data`. If your nodes share the checkout, silence this code.',
+      'A folder with data is reported here if the service is global or may run only on workers. Otherwise it is `local-data`. Nothing shows whether your nodes share the checkout. If they do, silence this code.',
     ],
     fix: 'Mount a Docker config if the service only reads the file, or a volume if the folder is a cache. Or constrain the service to the node that has the path.',
     example:

@@ -7,6 +7,7 @@ import type { FileFacts } from '../in-files';
 
 export const badImage: Cause = {
   code: 'bad-image',
+  provenBy: 'docker',
   errorTexts: [/invalid reference format|is not a valid repository\/tag/i],
   isAboutFile: true,
   whileRunning: 'settled',

@@ -10,6 +10,7 @@ import { imageMissing } from './image-missing';
 export const goneImage: Cause = {
   code: 'gone-image',
   level: 'harm',
+  provenBy: 'files',
   isCaseOf: imageMissing,
   isAboutFile: true,
   inFiles: checkGoneImages,

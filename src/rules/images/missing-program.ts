@@ -12,6 +12,7 @@ import { doubtOf, effectOf, unprovenServices } from '../on-copy';
 export const missingProgram: Cause = {
   code: 'missing-program',
   level: 'doubt',
+  provenBy: 'programs',
   page: {
     title: 'An image may lack an executable',
     what: 'A task calls an executable that the simulated image doesn’t have. The real image may have it.',

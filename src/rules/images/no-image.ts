@@ -5,6 +5,7 @@ import type { FileFacts } from '../in-files';
 
 export const noImage: Cause = {
   code: 'no-image',
+  provenBy: 'docker',
   errorTexts: [/no image specified|image reference must be provided/i],
   isAboutFile: true,
   whileRunning: 'settled',

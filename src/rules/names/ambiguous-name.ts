@@ -24,6 +24,7 @@ import type { ExaminedSwarm, ReportScope, Sign } from '../in-swarm';
 export const ambiguousName: Cause = {
   code: 'ambiguous-name',
   level: 'harm',
+  provenBy: 'docker',
   whileRunning: 'settled',
   inFiles: checkSharedNames,
   isSlowInFiles: true,

@@ -7,6 +7,7 @@ import type { FileFacts } from '../in-files';
 
 export const badNameServer: Cause = {
   code: 'bad-name-server',
+  provenBy: 'docker',
   stopsTasks: { symptom: 'no-container' },
   mayExplainFailure: true,
   inFiles: checkNameServers,

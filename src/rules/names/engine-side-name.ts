@@ -8,6 +8,7 @@ import { listLookups } from './lookups';
 export const engineSideName: Cause = {
   code: 'engine-side-name',
   level: 'harm',
+  provenBy: 'docker',
   mayExplainFailure: true,
   inFiles: checkLogAddresses,
   page: {

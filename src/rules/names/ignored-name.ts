@@ -12,6 +12,7 @@ import { unknownName } from './unknown-name';
 export const ignoredName: Cause = {
   code: 'ignored-name',
   level: 'harm',
+  provenBy: 'docker',
   leadsTo: unknownName,
   mayExplainFailure: true,
   inFiles: checkIgnoredNames,

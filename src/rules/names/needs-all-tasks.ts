@@ -4,6 +4,8 @@ import type { Level } from '../../problems/level';
 import { changePartTo } from '../../stack/checks/change-to';
 import { settingFiles, settingTexts } from '../../stack/checks/contents';
 import type { NetworkName } from '../../stack/checks/discovery/names';
+import type { ServiceText } from '../../stack/checks/discovery/texts';
+import { serviceTexts, settingsIn } from '../../stack/checks/discovery/texts';
 import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import type { ComposeService } from '../../stack/compose/types';
@@ -18,6 +20,7 @@ import { listLookups } from './lookups';
 export const needsAllTasks: Cause = {
   code: 'needs-all-tasks',
   level: 'harm',
+  provenBy: 'files',
   whileRunning: 'harms-requests',
   inFiles: checkVirtualAddresses,
   page: {
@@ -32,7 +35,13 @@ export const needsAllTasks: Cause = {
 };
 
 function checkVirtualAddresses(facts: FileFacts, report: Report): void {
-  for (const lookup of listLookups(facts, 'reached')) checkMembers(facts.view, report, lookup);
+  const lookups = listLookups(facts, 'reached');
+  const reported = new Set(
+    lookups.flatMap((lookup) => (checkMembers(facts.view, report, lookup) ? lookup.client : [])),
+  );
+  for (const [name, service] of facts.view.services)
+    if (!reported.has(name) && balancesTasks(facts.view, service)) checkDiscovery(facts, report, name);
+
   checkScrapeTargets(facts, report);
   checkStickiness(facts, report);
 }
@@ -47,19 +56,56 @@ const targetSettings =
 
 /**
  * Warns if a peer or monitoring setting uses a service's name, whose virtual IP leads to a single task, often the
- * caller. `tasks.NAME` resolves to all tasks (DISC-51, DISC-53).
+ * caller. `tasks.NAME` resolves to all tasks (DISC-51, DISC-53). Returns true if it has warned.
  */
-function checkMembers(view: StackView, report: Report, { client: name, reference, target }: Lookup<'reached'>): void {
+function checkMembers(
+  view: StackView,
+  report: Report,
+  { client: name, reference, target }: Lookup<'reached'>,
+): boolean {
   const service = findBalancedService(view, reference.host, target);
-  if (!service) return;
+  if (!service) return false;
 
   const { in: text, start, host } = reference;
-  if (text.place !== 'environment' && text.place !== 'command') return;
+  if (text.place !== 'environment' && text.place !== 'command') return false;
   const before = text.before + text.text.slice(0, start);
   const flag = /-{1,2}([\w.-]+)[\s=]['"]?\S*$/.exec(before)?.[1] ?? '';
   const looksForAll = (word: string) => (target.service === name ? memberSettings : targetSettings).test(word);
   const isAgent = /^portainer\/agent(:|$)/.test(service.image ?? '');
-  if (!looksForAll(text.key) && !looksForAll(flag) && reference.scheme !== 'gcomm' && !isAgent) return;
+  if (!looksForAll(text.key) && !looksForAll(flag) && reference.scheme !== 'gcomm' && !isAgent) return false;
+
+  reportVirtualAddress(view, report, text, host, start);
+  return true;
+}
+
+/** Matches the names of settings that look for peers. A name to register under, or a cluster's own, has none of these words. */
+const discoverySetting =
+  /^(?=.*dns)(?=.*(?:cluster|discover|query|peer|service|srv))|seed|gossip|memberlist|headless|peers?(?:$|[-_.](?:discovery|host|dns|addr|list))|(?:^|[-_.])(?:join|members)(?:$|[-_.])|initial[-_.]hosts/i;
+const notAnAddress = /advertis|listen|bind|cluster[-_.]*(?:name|label|id)$|prefix|key$|secret|token|password/i;
+/** Matches a setting inside a value, such as Java's `-Djgroups.dns.query=NAME`. */
+const innerSetting = /(?<![\w.-])([\w.-]+)=([^\s=;]+)/g;
+const hostInList = /(?<=^|[\s,["'+]|\/\/)[a-z][\w.-]*(?=$|[\s,:[\]"'])/gi;
+
+/** Warns if replicas name their own service in a setting for discovery, whose value need not look like an address. */
+function checkDiscovery({ view, names }: FileFacts, report: Report, name: string): void {
+  for (const text of [...serviceTexts(view, name, 'environment'), ...serviceTexts(view, name, 'command')]) {
+    const inner = [...text.text.matchAll(innerSetting)].map(
+      ({ 1: key = '', 2: value = '', index }) => [key, value, index + key.length + 1] as const,
+    );
+
+    for (const [key, value, at] of [...settingsIn(text), ...inner]) {
+      if (!discoverySetting.test(key) || notAnAddress.test(key)) continue;
+
+      for (const { 0: host, index } of value.matchAll(hostInList)) {
+        const [owner] = names.find(host);
+        if (owner?.service === name && findBalancedService(view, host, owner))
+          reportVirtualAddress(view, report, text, host, at + index);
+      }
+    }
+  }
+}
+
+function reportVirtualAddress(view: StackView, report: Report, text: ServiceText, host: string, start: number): void {
   const part = { offset: text.offset + start, length: host.length };
   const wanted = `tasks.${host}`;
   const fixes = changePartTo(text.layer ?? view, text.path, part, wanted);

@@ -42,6 +42,7 @@ export const findUnresolvedName = (line: string): string | undefined =>
 
 export const noSharedNetwork: Cause = {
   code: 'no-shared-network',
+  provenBy: 'files',
   test: testNetworks,
   level: 'harm',
   connectionResult: 'fails',

@@ -25,6 +25,7 @@ const localHost = /(?<![\w.:-])(?:localhost|127\.0\.0\.1|::1)\b/;
 export const ownLocalhost: Cause = {
   code: 'own-localhost',
   level: 'harm',
+  provenBy: 'files',
   connectionResult: 'fails',
   mayExplainFailure: true,
   inFiles: checkLocalhost,

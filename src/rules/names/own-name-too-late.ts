@@ -14,6 +14,7 @@ import type { FileFacts } from '../in-files';
 export const ownNameTooLate: Cause = {
   code: 'own-name-too-late',
   level: 'harm',
+  provenBy: 'server',
   whileRunning: 'harms-requests',
   inFiles: checkOwnNames,
   test: testOwnName,

@@ -8,6 +8,7 @@ import { describeRefusedName } from '../syntax/bad-name';
 
 export const poorHostName: Cause = {
   code: 'poor-host-name',
+  provenBy: 'docker',
   mayExplainFailure: true,
   inFiles: checkHostNames,
   errorTexts: [/is never valid in a domain name|domain name provided is not valid according to RFC/i],

@@ -19,6 +19,7 @@ import { listLookups } from './lookups';
 export const unknownName: Cause = {
   code: 'unknown-name',
   level: 'harm',
+  provenBy: 'files',
   connectionResult: 'fails',
   differsByValue: true,
   mayExplainFailure: true,

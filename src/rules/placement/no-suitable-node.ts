@@ -35,6 +35,7 @@ export const notStarting: UsualSymptom = {
 
 export const noSuitableNode: Cause = {
   code: 'no-suitable-node',
+  provenBy: 'swarm',
   errorTexts: [/no suitable node/i],
   stopsTasks: { symptom: 'no-node' },
   differsByValue: true,

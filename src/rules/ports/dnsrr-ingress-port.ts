@@ -11,6 +11,7 @@ import type { FileFacts } from '../in-files';
 
 export const dnsrrIngressPort: Cause = {
   code: 'dnsrr-ingress-port',
+  provenBy: 'docker',
   errorTexts: [/ingress mode can't be used with dnsrr mode/i],
   inFiles: checkRoundRobin,
   page: {

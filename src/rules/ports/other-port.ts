@@ -3,6 +3,7 @@ import type { Cause } from '../cause';
 export const otherPort: Cause = {
   code: 'other-port',
   level: 'harm',
+  provenBy: 'files',
   clause: 'a port no longer matches its server',
   connectionResult: 'partly checked',
   page: {

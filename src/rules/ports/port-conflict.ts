@@ -18,6 +18,7 @@ import { publishedPorts } from './published-ports';
 
 export const portConflict: Cause = {
   code: 'port-conflict',
+  provenBy: 'docker',
   errorTexts: [/port '\d+' is already in use by service|duplicate published ports provided/i],
   whileRunning: 'settled',
   inFiles: checkPortConflicts,

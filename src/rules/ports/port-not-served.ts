@@ -39,6 +39,7 @@ export const badGateway: UsualSymptom = {
 
 export const portNotServed: Cause = {
   code: 'port-not-served',
+  provenBy: 'server',
   test: testPort,
   level: 'harm',
   connectionResult: 'fails',
@@ -108,7 +109,8 @@ function checkAddress(view: StackView, report: Report, { reference, target }: Lo
             port,
             served.inside,
           );
-  report.add(text.layer ?? view, text.path, usualPorts(service) ? 'harm' : 'warning', message, { part, host, fixes });
+  const level = usualPorts(service) ? 'harm' : 'warning';
+  report.add(text.layer ?? view, text.path, level, message, { part, host, fixes, server: target.service });
 }
 
 function checkPortLabel(report: Report, { name, service, labels, port }: ProxiedService): void {

@@ -14,6 +14,7 @@ import type { ExaminedSwarm } from '../in-swarm';
 export const cachedAddress: Cause = {
   code: 'cached-address',
   level: 'harm',
+  provenBy: 'files',
   inFiles: checkNginx,
   suggestedBy: /\(113: .*, upstream: /,
   test: testAddress,

@@ -20,6 +20,7 @@ import { listRouted } from './routers';
 export const copiedRouter: Cause = {
   code: 'copied-router',
   level: 'harm',
+  provenBy: 'files',
   errorTexts: [/router defined multiple times/i],
   leadsTo: proxyError,
   whileRunning: 'harms-requests',

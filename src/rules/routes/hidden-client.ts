@@ -12,7 +12,7 @@ import type { FileFacts } from '../in-files';
 /** nginx also logs this for a path that it denies to everybody, so the line proves nothing. */
 export const meshAddressRefused: UsualSymptom = {
   title: 'A server refuses a client with an address of the routing mesh',
-  text: /access forbidden by rule, client: 10\.(?:0|255)\.0\.\d/,
+  text: /(?:access forbidden by rule, client:|\b(?:denied|forbidden|blocked|banned|untrusted|not allowed)\b[^.]{0,40}\b(?:from|client|ip|proxy):?) ['"]?10\.(?:0|255)\.0\.\d|\b(?:host|ip|client|address) ['"]?10\.(?:0|255)\.0\.\d+['"]? is not (?:allowed|trusted|permitted)|no pg_hba\.conf entry for host "10\.(?:0|255)\.0\./i,
   manual: 'network-troubles.md#virtual-ips-and-the-routing-mesh',
 };
 

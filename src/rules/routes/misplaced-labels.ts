@@ -18,6 +18,7 @@ export const notFound: UsualSymptom = {
 export const misplacedLabels: Cause = {
   code: 'misplaced-labels',
   level: 'harm',
+  provenBy: 'files',
   connectionResult: 'fails',
   inFiles: checkLabelPlaces,
   page: {

@@ -10,6 +10,7 @@ import { listProxiedServices } from './proxied-services';
 export const missingPortLabel: Cause = {
   code: 'missing-port-label',
   level: 'harm',
+  provenBy: 'files',
   errorTexts: [/port is missing/i],
   connectionResult: 'fails',
   inFiles: checkPortLabels,

@@ -13,6 +13,7 @@ import type { FileFacts } from '../in-files';
 export const needsManager: Cause = {
   code: 'needs-manager',
   level: 'harm',
+  provenBy: 'files',
   mayExplainFailure: true,
   inFiles: checkPlacement,
   mayBeSolvedBy: 'extends',

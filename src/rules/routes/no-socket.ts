@@ -9,6 +9,7 @@ import type { FileFacts } from '../in-files';
 
 export const noSocket: Cause = {
   code: 'no-socket',
+  provenBy: 'files',
   // The docker command prints the same words on a machine whose engine is stopped.
   errorTexts: [
     /(?:Provider (?:connection )?error|Failed to retrieve information of the docker client).{0,80}Cannot connect to the Docker daemon/,

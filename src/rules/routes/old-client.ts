@@ -11,6 +11,7 @@ import type { FileFacts } from '../in-files';
 export const oldClient: Cause = {
   code: 'old-client',
   level: 'harm',
+  provenBy: 'server',
   errorTexts: [/client version \S+ is too old/i],
   mayExplainFailure: true,
   inFiles: checkOldClients,

@@ -9,6 +9,7 @@ import type { ExaminedSwarm, ReportScope, Sign } from '../in-swarm';
 export const proxyStopped: Cause = {
   code: 'proxy-stopped',
   level: 'harm',
+  provenBy: 'swarm',
   page: {
     title: 'The only proxy has stopped',
     what: 'A proxy is a standalone container on the manager and on an overlay network, as panels such as Dokploy set it up. The container isn’t running, and the swarm doesn’t restart it. No other proxy runs.',

@@ -15,6 +15,7 @@ import { listRouted } from './routers';
 export const routeNotEnabled: Cause = {
   code: 'route-not-enabled',
   level: 'harm',
+  provenBy: 'files',
   leadsTo: proxyError,
   whileRunning: 'harms-requests',
   inFiles: checkEnabled,

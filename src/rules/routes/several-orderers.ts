@@ -10,6 +10,7 @@ import type { FileFacts } from '../in-files';
 export const severalOrderers: Cause = {
   code: 'several-orderers',
   level: 'harm',
+  provenBy: 'server',
   whileRunning: 'harms-requests',
   inFiles: checkCertificateOrders,
   page: {

@@ -10,6 +10,7 @@ import { proxyError } from './proxy-error';
 export const unknownTraefikName: Cause = {
   code: 'traefik-name',
   level: 'harm',
+  provenBy: 'files',
   errorTexts: [/(?:middleware|the service) \\?"[^"]+" does not exist/i],
   leadsTo: proxyError,
   whileRunning: 'harms-requests',

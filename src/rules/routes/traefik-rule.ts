@@ -21,6 +21,7 @@ import { proxyError } from './proxy-error';
 
 export const badTraefikRule: Cause = {
   code: 'traefik-rule',
+  provenBy: 'files',
   errorTexts: [/error while (?:parsing|adding) rule /],
   level: 'harm',
   leadsTo: proxyError,

@@ -28,6 +28,7 @@ import { proxyError } from './proxy-error';
 
 export const badTraefikSetting: Cause = {
   code: 'traefik-setting',
+  provenBy: 'files',
   errorTexts: [/field not found, node: /],
   leadsTo: proxyError,
   whileRunning: 'harms-requests',

@@ -8,6 +8,7 @@ import { proxyError } from './proxy-error';
 export const unknownEntryPoint: Cause = {
   code: 'unknown-entry-point',
   level: 'harm',
+  provenBy: 'files',
   errorTexts: [/entry ?point (?:"[^"]*" )?doesn't exist/i],
   leadsTo: proxyError,
   inFiles: checkEntryPoints,

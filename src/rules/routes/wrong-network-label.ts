@@ -11,6 +11,7 @@ import { wrongNetwork } from './wrong-network';
 export const wrongNetworkLabel: Cause = {
   code: 'wrong-network-label',
   level: 'harm',
+  provenBy: 'files',
   isCaseOf: wrongNetwork,
   inFiles: checkNetworkLabels,
   errorTexts: [/Could not find network named/i],

@@ -24,6 +24,7 @@ export const gatewayTimeout: UsualSymptom = {
 
 export const wrongNetwork: Cause = {
   code: 'wrong-network',
+  provenBy: 'files',
   test: testNetwork,
   level: 'harm',
   inFiles: checkProxyNetworks,

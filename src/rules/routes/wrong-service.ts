@@ -3,6 +3,7 @@ import type { Cause } from '../cause';
 export const wrongService: Cause = {
   code: 'wrong-service',
   level: 'failure',
+  provenBy: 'files',
   connectionResult: 'fails',
   page: {
     title: 'A connection reaches another stack’s service',

@@ -22,6 +22,7 @@ import { findRunningObjects } from './running-objects';
 
 export const fixedContents: Cause = {
   code: 'fixed-contents',
+  provenBy: 'docker',
   errorTexts: [/only updates to Labels are allowed/i],
   whileRunning: 'settled',
   inFiles: checkChangedObjects,

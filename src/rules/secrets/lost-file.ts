@@ -16,6 +16,7 @@ import { missingSecret } from './missing-secret';
 export const lostFile: Cause = {
   code: 'lost-file',
   level: 'harm',
+  provenBy: 'files',
   page: {
     title: 'A service loses a file that it still names',
     what: 'The change takes a secret, a config or a read-only mount from a service, but a variable, its command or its health check still has that path. The program exits, or runs without the file.',

@@ -11,6 +11,7 @@ import { findRunningObjects } from './running-objects';
 
 export const missingObject: Cause = {
   code: 'missing-object',
+  provenBy: 'docker',
   errorTexts: [/is declared as external, but could not be found|\b(?:secrets?|configs?) not found: /i],
   whileRunning: 'settled',
   inFiles: checkExternalObjects,

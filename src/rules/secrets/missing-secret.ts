@@ -1,11 +1,13 @@
 import { isAtOrBelow } from '../../formats/paths';
 import { closestSpelling } from '../../formats/spelling';
 import { changePartTo } from '../../stack/checks/change-to';
+import type { ServiceText } from '../../stack/checks/discovery/texts';
 import { findSharers, serviceTexts } from '../../stack/checks/discovery/texts';
 import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { editFix } from '../../stack/fixes/fix';
+import { baseName } from '../../stack/project/disk';
 import type { Path } from '../../stack/yaml/values';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
@@ -13,6 +15,7 @@ import type { FileFacts } from '../in-files';
 
 export const missingSecret: Cause = {
   code: 'missing-secret',
+  provenBy: 'files',
   // Kubernetes keeps its files in folders there.
   errorTexts: [
     /\/run\/secrets\/[\w.-]+['"]?: no such file|no such file or directory(?::|, open) '\/run\/secrets\/[\w.-]+'/i,
@@ -36,6 +39,11 @@ function checkSecretFiles({ view }: FileFacts, report: Report): void {
   for (const [name] of view.services) checkService(view, report, name);
 }
 
+const secretFile = /^\/run\/secrets\/[\w.-]+$/;
+
+export const namesSecretFile = ({ key, text }: ServiceText): boolean =>
+  key.toUpperCase().endsWith('_FILE') && secretFile.test(text);
+
 function checkService(view: StackView, report: Report, name: string): void {
   const service = view.config.services[name]!;
   const files = new Set(
@@ -45,8 +53,8 @@ function checkService(view: StackView, report: Report, name: string): void {
 
   for (const variable of serviceTexts(view, name, 'environment')) {
     const { key, text, path, layer = view } = variable;
-    const secret = /^\/run\/secrets\/([\w.-]+)$/.exec(text)?.[1];
-    if (secret === undefined || !key.toUpperCase().endsWith('_FILE') || files.has(secret)) continue;
+    const secret = baseName(text);
+    if (!namesSecretFile(variable) || files.has(secret)) continue;
     // Either name may turn out to be the other.
     if (hasUnknownPart([secret, ...files])) continue;
     if (mounted.some((target) => isAtOrBelow(`/run/secrets/${secret}`, target))) continue;

@@ -1,6 +1,7 @@
 import { memoize } from 'es-toolkit/function';
+import { readSecretAt } from '../../stack/checks/contents';
 import type { ServerSettings } from '../../stack/checks/discovery/logins';
-import { acceptedPasswords, loginFor } from '../../stack/checks/discovery/logins';
+import { compareLogin, loginFor } from '../../stack/checks/discovery/logins';
 import type { ServiceText } from '../../stack/checks/discovery/texts';
 import { serviceTexts } from '../../stack/checks/discovery/texts';
 import { serviceFacts } from '../../stack/checks/effective-service';
@@ -23,7 +24,7 @@ export const otherPassword: Cause = {
     what: 'The database server refuses the login, so the service exits or runs without its database.',
     rule: 'A database creates its users and passwords from its environment variables only once, when its volume is new. Later changes of the variables have no effect.',
     details: [
-      'Swarmscope reads the client’s password in its URL, or in a variable such as `DB_PASSWORD`. A plan also reports a change that gives a password to a server that had none, if the client still has none.',
+      'Swarmscope reads the client’s password in its URL, or in a variable such as `DB_PASSWORD`. On either side, it also reads the file of a secret that a variable such as `DB_PASSWORD_FILE` names. A plan also reports a change that gives a password to a server that had none, if the client still has none.',
       'A password in an env file or a base file may be unused in this service, so `check` only warns of it.',
     ],
     fix: 'Give both services the password from the same variable or secret.',
@@ -42,7 +43,8 @@ function checkLogins(facts: FileFacts, report: Report): void {
   for (const lookup of listLookups(facts, 'reached')) {
     const { client, target } = lookup;
     const server = settingsOf(target.service);
-    if (target.service !== client && server.facts.family) checkLogin(view, report, lookup, variablesOf(client), server);
+    if (target.service !== client && server.facts.family)
+      checkLogin(facts, report, lookup, variablesOf(client), server);
   }
 }
 
@@ -54,7 +56,7 @@ function readServer(view: StackView, name: string): ServerSettings {
 }
 
 function checkLogin(
-  view: StackView,
+  { view, contents }: FileFacts,
   report: Report,
   { client: name, reference, target: { service: target } }: Lookup<'reached'>,
   variables: readonly ServiceText[],
@@ -63,8 +65,9 @@ function checkLogin(
   const login = loginFor(reference, variables);
   if (!login) return;
 
-  const accepted = acceptedPasswords(server, login);
-  if (accepted.length === 0 || accepted.includes(login.password)) return;
+  const secretsOf = (service: string) => (path: string) =>
+    readSecretAt(view, view.config.services[service] ?? {}, contents, path);
+  if (compareLogin(server, login, { ofClient: secretsOf(name), ofServer: secretsOf(target) }) !== 'refused') return;
 
   const message = login.user
     ? say(

@@ -7,6 +7,7 @@ import type { FileFacts } from '../in-files';
 export const unreadConfig: Cause = {
   code: 'unread-config',
   level: 'harm',
+  provenBy: 'server',
   connectionResult: 'not checked',
   inFiles: checkConfigs,
   page: {

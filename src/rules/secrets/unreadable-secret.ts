@@ -10,6 +10,7 @@ import type { FileFacts } from '../in-files';
 
 export const unreadableSecret: Cause = {
   code: 'unreadable-secret',
+  provenBy: 'files',
   errorTexts: [/\/run\/secrets\/[\w.-]+['"]?: permission denied|permission denied(?::|, open) '\/run\/secrets\//i],
   level: 'harm',
   mayExplainFailure: true,

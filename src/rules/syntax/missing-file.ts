@@ -6,6 +6,7 @@ import { locateFiles } from './referenced-files';
 
 export const missingFile: Cause = {
   code: 'missing-file',
+  provenBy: 'files',
   errorTexts: [/data must be larger than 0/i],
   level: 'harm',
   inFiles: checkFiles,

@@ -12,6 +12,7 @@ import type { FileFacts } from '../in-files';
 
 export const badHealthCheck: Cause = {
   code: 'bad-health-check',
+  provenBy: 'docker',
   stopsTasks: { symptom: 'unhealthy', keys: ['healthcheck'] },
   mayExplainFailure: true,
   inFiles: checkHealthCommands,

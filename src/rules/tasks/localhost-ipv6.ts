@@ -41,6 +41,8 @@ function checkLocalhostProbes({ view, engine, contents }: FileFacts, report: Rep
   for (const [name, service] of view.services) {
     const { test = [], disable } = service.healthcheck ?? {};
     if (disable || !wgetOfLocalhost.test(test.join(' ')) || !isAlpine(service)) continue;
+    // GNU's wget goes on to 127.0.0.1.
+    if (serviceFacts(service).programs?.value.added.includes('wget')) continue;
     if (
       Object.entries(service.sysctls ?? {}).some(([key, value]) => /(?:all|lo)\.disable_ipv6=1/.test(`${key}=${value}`))
     )

@@ -21,6 +21,7 @@ import { taskFailed } from './task-failed';
 
 export const mutualWait: Cause = {
   code: 'mutual-wait',
+  provenBy: 'files',
   stopsTasks: { symptom: 'unhealthy', keys: [] },
   mayExplainFailure: true,
   isTaskFailure: true,

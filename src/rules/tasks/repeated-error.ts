@@ -35,6 +35,7 @@ export const repeatedError: Cause = {
 export const newError: Cause = {
   code: 'new-error',
   level: 'harm',
+  provenBy: 'swarm',
   isCaseOf: repeatedError,
   page: {
     title: 'A task has kept logging an error since the deployment',

@@ -6,6 +6,7 @@ import type { Cause } from '../cause';
 export const uncheckedChange: Cause = {
   code: 'unchecked-change',
   level: 'harm',
+  provenBy: 'files',
   clause: 'a changed file wasn’t checked',
   page: {
     title: 'A changed file wasn’t checked',

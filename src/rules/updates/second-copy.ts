@@ -18,6 +18,7 @@ import { effectOf } from '../on-copy';
 export const secondCopy: Cause = {
   code: 'second-copy',
   level: 'harm',
+  provenBy: 'files',
   isInHeadline: true,
   clause: 'it is a second copy of a running stack',
   page: {

@@ -12,6 +12,7 @@ import { updateStuck } from './update-stuck';
 
 export const updateDeadlock: Cause = {
   code: 'update-deadlock',
+  provenBy: 'docker',
   isCaseOf: updateStuck,
   stopsTasks: { symptom: 'no-node' },
   inFiles: checkUpdates,

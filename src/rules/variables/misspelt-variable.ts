@@ -11,6 +11,7 @@ import type { FileFacts } from '../in-files';
 
 export const misspeltVariable: Cause = {
   code: 'misspelt-variable',
+  provenBy: 'server',
   stopsTasks: { symptom: 'exit', isAtOnce: true },
   inFiles: checkRequiredVariables,
   mayBeSolvedBy: 'extends',

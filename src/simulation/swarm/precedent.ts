@@ -34,7 +34,11 @@ export type Outcome =
 export type NodeSetting = 'LogConfig' | 'Sysctls' | 'Ulimits';
 
 /** The outcome of those tasks of a service whose fields match `When`. Null stands for a field that isn't set. */
-export type Precedent = Outcome & { readonly When: Readonly<Partial<Record<Trait, unknown>>> };
+export type Precedent = Outcome & {
+  readonly When: Readonly<Partial<Record<Trait, unknown>>>;
+  /** True for a failure that the real swarm no longer tries, so that its cause may be gone. */
+  readonly IsPast?: boolean;
+};
 
 /** Creates a precedent that applies to all tasks whose `shared` fields equal this task's. */
 export function precedentOf(task: Subject, shared: readonly Trait[], outcome: Outcome): Precedent {

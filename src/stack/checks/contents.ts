@@ -93,6 +93,19 @@ export async function readContents(
 export const configPath = ({ source = '', target }: { source?: string; target?: string }): string =>
   toAbsolutePath('/', target || source);
 
+export const secretPath = ({ source = '', target }: { source?: string; target?: string }): string =>
+  toAbsolutePath('/run/secrets', target || source);
+
+/** Returns the text of the secret that a service gets at a path, with its key. The text is undefined if it wasn't read. */
+export function readSecretAt(view: StackView, service: ComposeService, contents: FileContents, path: string) {
+  const key = service.secrets?.find((use) => secretPath(use) === path)?.source;
+  if (key === undefined) return undefined;
+
+  const { file = '', external, template_driver } = view.config.secrets[key] ?? {};
+  const data = external || template_driver ? undefined : contents.get(file);
+  return { key, text: data ? decodeUtf8File(fromBase64(data)) : undefined };
+}
+
 /** Returns the paths in a service's containers that its program never reads. */
 export function findUnreadConfigs(view: StackView, service: ComposeService, contents: FileContents) {
   const { configs = [], secrets = [], volumes = [], entrypoint = [], command = [], environment, healthcheck } = service;
@@ -106,10 +119,7 @@ export function findUnreadConfigs(view: StackView, service: ComposeService, cont
   };
   const files = [
     ...configs.map((use) => ({ path: configPath(use), text: read(view.config.configs[use.source ?? '']?.file) })),
-    ...secrets.map(({ source = '', target = source }) => ({
-      path: toAbsolutePath('/run/secrets', target),
-      text: undefined,
-    })),
+    ...secrets.map((use) => ({ path: secretPath(use), text: undefined })),
     ...volumes.map(({ source, target = '' }) => ({ path: toAbsolutePath('/', target), text: read(source) })),
   ];
   return findUnreadFiles({ facts: serviceFacts(service), command: [...entrypoint, ...command], settings }, files);

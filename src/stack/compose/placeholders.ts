@@ -27,9 +27,12 @@ export class TemplateDocument extends SourceDocument {
 const markup =
   /\$?\{\{.{1,300}?\}\}|\{%.{1,300}?%\}|\{#\s.{0,300}?#\}|<%.{1,300}?%>|#\{[\w.]+\}#?|%%\w+%%|\b__[A-Z]\w{0,80}?__\b/g;
 const logic = /^(?:\{[%#]|<%[^=]|\{\{-?\s*(?:[#/]|(?:if|else|end|range|with)\b))/;
-/** Matches Go's templates, which Docker, a log driver or a proxy fills in, and Docker's own without their dot. */
+/**
+ * Matches Go's templates, which Docker, a log driver or a proxy fills in, and Docker's own without their dot. A quoted text
+ * is one of them only if it has braces, or if nothing follows it.
+ */
 const ofDocker =
-  /^\{\{(?:-?\s*(?:["`]|upstreams\b|(?:Node|Service|Task)\.)|(?:.*[\s(])?\.(?!Values\b|Env\b)(?:[A-Z][a-z]|ID\b|(?:node|service|task)\.|\W))/;
+  /^\{\{(?:-?\s*(?:`|"(?:[^"]*[{}]|[^"]*"\s*-?\}\})|upstreams\b|(?:Node|Service|Task)\.)|(?:.*[\s(])?\.(?!Values\b|Env\b)(?:[A-Z][a-z]|ID\b|(?:node|service|task)\.|\W))/;
 const goKeyword = /^\{\{-?\s*(?:else|end)\b/;
 const filters = /\|.*/;
 const word = /[a-z][a-z\d]*/gi;

@@ -24,7 +24,19 @@ const isAtPlaceholder = ({ file, path }: LoadProblem): boolean =>
 /** True if only the tool that renders a stack's template knows what Docker gets. */
 export function isUnreadTemplate(loaded: LoadedStack): boolean {
   const templates = findTemplates(loaded);
-  return templates.length > 0 && (templates.some(({ hasLogic }) => hasLogic) || loaded.problems.some(isAtPlaceholder));
+  const isUnread = ({ hasLogic, value }: TemplateDocument) => hasLogic || isHalfFilled(value);
+  return templates.length > 0 && (templates.some(isUnread) || loaded.problems.some(isAtPlaceholder));
+}
+
+/** In these values, Docker or a program may fill in markup that the template's tool leaves. */
+const filledLater = /^(?:x-.*|labels|command|entrypoint|healthcheck|logging|environment|hostname|volumes)$/;
+
+/** True if markup that we haven't recognized is left in a value where only the template's tool can replace it. */
+function isHalfFilled(value: YamlValue | undefined): boolean {
+  if (typeof value === 'string') return value.includes('{{');
+  if (typeof value !== 'object' || value === null) return false;
+
+  return Object.entries(value).some(([key, part]) => !filledLater.test(key) && isHalfFilled(part));
 }
 
 const shellVariable = /\$\{[^}\n]*\}|\$\w+/g;

@@ -1,6 +1,9 @@
 // Finds the programs that a Dockerfile's steps may add to its base.
+
 import { execForm } from '../../simulation/daemon/build/dockerfile';
+import type { ImageDefinition } from '../../simulation/daemon/images/definition';
 import type { DockerfileFacts } from '../../simulation/daemon/images/records';
+import { findDockerfile } from '../../simulation/daemon/images/records';
 import { baseName } from '../project/disk';
 import type { Step } from './stages';
 import { commandsOf } from './stages';
@@ -53,4 +56,10 @@ export function addedProgramsOf(
     alsoAdds: lines.some((line) => packageInstallation.test(line)) ? 'packages' : undefined,
     ...(lines.every(addsNoSystemProgram) && { addsNoDownloader: true }),
   };
+}
+
+/** True if the Dockerfile of an image may install a program, or another version of one that its base has. */
+export function mayInstall({ records }: Pick<ImageDefinition, 'records'>, program: string): boolean {
+  const { added = [], alsoAdds } = findDockerfile(records) ?? {};
+  return alsoAdds === 'anything' || added.includes(program);
 }

@@ -59,6 +59,19 @@ export function findComposeFiles(command: ShellCommand, subcommand: string): Wri
   return (files.length > 0 ? files : [defaultComposeFile]).map((path) => ({ path, folder: command.folder }));
 }
 
+/** True if a command gets its list of files from a variable or from another command, so that it may merge any. */
+export function mergesUnknownFiles(command: ShellCommand): boolean {
+  const ofCompose = findDockerArguments(command, 'compose');
+  const words = ofCompose ?? findDockerArguments(command, 'stack deploy', 'stack config') ?? [];
+  const { operands, valuesOf } = parseOptions(
+    words,
+    (option) => composeOption.test(option) || deployOption.test(option),
+  );
+  if (operands[0] !== anyText) return false;
+
+  return ofCompose ? operands.includes('config') : valuesOf('-c', '--compose-file').length === 0;
+}
+
 function findInputs(command: ShellCommand): WrittenPath[] {
   const ofCompose = findComposeFiles(command, 'config');
   if (ofCompose.length > 0) return ofCompose;

@@ -2,9 +2,15 @@
 import { memoizeByObject } from '../../simulation/runtime/once';
 import { folderOf, toAbsolutePath } from '../compose/paths';
 import type { DeployCommand, WrittenPath } from './deploy-commands';
-import { defaultComposeFile, findComposeFiles, findDeployCommands, strongestRewrite } from './deploy-commands';
+import {
+  defaultComposeFile,
+  findComposeFiles,
+  findDeployCommands,
+  mergesUnknownFiles,
+  strongestRewrite,
+} from './deploy-commands';
 import type { ProjectDisk } from './disk';
-import { baseName, pathParts, sharedEnd } from './disk';
+import { baseName, isInFolder, pathParts, sharedEnd } from './disk';
 import { isForTests, subjectOf } from './names';
 import { joinOptions } from './script-options';
 import { joinLines } from './scripts/dialects';
@@ -47,11 +53,12 @@ export interface FileUses {
   readonly deployments: readonly Deployment[];
   /** The files that `docker compose up` starts. */
   readonly ofCompose: ReadonlySet<string>;
-  /** The files that are deployed together with one that the repository lacks. */
+  /** The files that are deployed together with one that the repository lacks, or that a command may merge with others. */
   readonly parts: ReadonlySet<string>;
 }
 
-const mayDeploy = /\b(?:stack|swarmscope)\W+(?:deploy|up)\b|\buses:.{0,200}(?:stack|swarm)|compose\b[^#]{0,200}\sup\b/i;
+const mayDeploy =
+  /\b(?:stack|swarmscope)\W+(?:deploy|up)\b|\buses:.{0,200}(?:stack|swarm)|compose\b[^#]{0,200}\s(?:up|config)\b/i;
 
 /** A manual often mentions these commands, but only one with a file or a variable says what is deployed. */
 const showsDeployment =
@@ -76,6 +83,9 @@ export async function findFileUses(
       if (matches.every(({ files }) => files.length > 0)) found.push(...listDeployments(command, matches, script));
       else for (const file of matches.flatMap(({ files }) => files)) parts.add(file);
     }
+
+    if (script.commands.some(mergesUnknownFiles))
+      for (const file of stackFiles) if (script.folders.some((folder) => isInFolder(folder, file))) parts.add(file);
 
     for (const written of script.commands.flatMap((command) => findComposeFiles(command, 'up'))) {
       const { files, how } = await matchPath(written, script, known, disk);

@@ -2,12 +2,14 @@
 
 import type { FileLine } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
-import { english } from '../../formats/message';
+import { english, say } from '../../formats/message';
 import type { Judgement } from '../../problems/judgement';
 import { firstService } from '../../problems/problem';
 import { causeOf } from '../../rules/codes';
 import { unknownName } from '../../rules/names/unknown-name';
 import { oldClient } from '../../rules/routes/old-client';
+import { otherPassword } from '../../rules/secrets/other-password';
+import { untriedLogin } from '../../rules/secrets/untried-login';
 import type { FileProblem } from '../../stack/checks/file-problem';
 import { isFileProblem } from '../../stack/checks/file-problem';
 import type { Assumption } from '../complete/fitting/assumption';
@@ -60,9 +62,22 @@ export function addConnections(
 /** Lets a new connection fail that the trial left open, if a mistake in the files decides it. No spec has a `container_name`. */
 export function decideConnections(compared: Plan['compared'], fileProblems: readonly FileProblem[]): Plan['compared'] {
   const deciding = fileProblems.filter((one) => one.level !== 'note' && causeOf(one)?.leadsTo === unknownName);
-  if (!compared || deciding.length === 0) return compared;
+  const passwords = fileProblems.filter(({ code, level }) => code === otherPassword.code && level === 'harm');
+  if (!compared || deciding.length + passwords.length === 0) return compared;
 
   const connections = compared.connections.map((connection): TriedConnection => {
+    // Only the files have the contents of a secret.
+    const isUntried = connection.code === untriedLogin.code && connection.before === undefined;
+    const refused = {
+      ...connection,
+      result: 'fails',
+      code: otherPassword.code,
+      isPartial: undefined,
+      nextStep: undefined,
+    } as const;
+    const password = isUntried && passwords.find((one) => explainsConnection(one, refused));
+    if (password) return { ...refused, cause: password.message, fix: say('Give both services the same secret.') };
+
     const isOpen = connection.result === 'not checked' && connection.before === undefined;
     const mistake = isOpen && deciding.find((one) => explainsConnection(one, connection));
     return mistake

@@ -8,6 +8,8 @@ import type { CheckOptions, StackProblems, StackToCheck } from '../../rules/chec
 import { checkEachStack } from '../../rules/check/check';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import { readContents } from '../../stack/checks';
+import { listRelativeMounts } from '../../stack/checks/relative-mounts';
+import { StackView } from '../../stack/checks/stack-view';
 import { explainAbsence } from '../../stack/project/absent-files';
 import type { Facts } from '../judge/facts';
 import { judge } from '../judge/judge';
@@ -33,11 +35,12 @@ export const joinResults = <Stack>(parts: readonly Checked<Stack>[]): Checked<St
 
 /** Judges the problems of a stack's files together with those of its trial. */
 export function judgeStack(checked: CheckedStack, facts: Facts, ofTrial: readonly Problem[] = []): AnalysedStack {
-  const { problems, silenced, isOneNode, ...stack } = checked;
+  const { problems, silenced, isOneNode, images, ...stack } = checked;
   const judgements = judge([...ofTrial, ...problems, ...silenced], {
     ...facts,
     silenced: new Set([...silenced, ...(facts.silenced ?? [])]),
     comments: readAcceptingComments(stack.written),
+    images,
     isUnsure: stack.isUnsure,
     isOneNode,
     isOneNodeStated: stack.opened.project?.isOneNodeStated,
@@ -126,17 +129,31 @@ const toCheck = (
 async function readNamedFiles({ stacks, neighbours }: Round, files: AnalysisFiles) {
   const contents = new Map<string, string | null>();
   const meantAbsent = new Set<string>();
+  const absentMounts = new Set<string>();
+  const noteAbsence = async (path: string, { opened, written }: ReadStack) => {
+    const absence = await explainAbsence(path, written.folder, files, opened.project);
+    if (absence || opened.evidence?.isRewritten) meantAbsent.add(path);
+  };
 
-  for (const { opened, written, from, assumedFiles } of [...neighbours, ...stacks]) {
+  for (const read of [...neighbours, ...stacks]) {
+    const { written, from, assumedFiles } = read;
     for (const [path, data] of await readContents(written, from.read)) {
       if (assumedFiles?.includes(path)) continue;
 
       contents.set(path, data);
-      if (data !== null) continue;
-
-      const absence = await explainAbsence(path, written.folder, files, opened.project);
-      if (absence || opened.evidence?.isRewritten) meantAbsent.add(path);
+      if (data === null) await noteAbsence(path, read);
     }
   }
-  return { contents, meantAbsent };
+
+  for (const read of stacks) {
+    for (const { file } of listRelativeMounts(new StackView(read.written, undefined))) {
+      if (absentMounts.has(file) || (await files.disk.stat(file))) continue;
+
+      absentMounts.add(file);
+      // A rule of Git may ignore the path only as a folder, or only what is in it.
+      await noteAbsence(file, read);
+      if (await explainAbsence(`${file}/-`, read.written.folder, files, read.opened.project)) meantAbsent.add(file);
+    }
+  }
+  return { contents, meantAbsent, absentMounts };
 }

@@ -8,6 +8,7 @@ import type { Files } from '../../simulation/unix/files';
 import { earlierSuffix } from '../../stack/change/shown-changes';
 import { variablesIn } from '../../stack/compose/template';
 import type { ComposeMount } from '../../stack/compose/types';
+import { scopedName } from '../../stack/convert/namespace';
 import { taggedImage } from '../../stack/deploy/image';
 import type { YamlValue } from '../../stack/yaml/values';
 import { isMap, withBigints } from '../../stack/yaml/values';
@@ -98,7 +99,8 @@ function listContents(files: MountedFiles, { source = '' }: ComposeMount): LabFi
 
 /**
  * An unset variable in the name of an edited config or secret stands for its version, so the base gets another name. So
- * does an object whose file the base lacks by mistake, because Docker would refuse only our own example.
+ * does an object whose file the base lacks by mistake, because Docker would refuse only our own example, and one that
+ * `swarmscope deploy` gives its next version.
  */
 export async function renameVersionedObjects(before: CompletedStack, after = before): Promise<CompletedStack> {
   const { config } = before.loaded;
@@ -110,14 +112,20 @@ export async function renameVersionedObjects(before: CompletedStack, after = bef
       if (!object.file || !later?.file || later.name !== object.name) continue;
 
       const isInvented = before.examples.files.includes(object.file) && !before.ignoredFiles.includes(object.file);
-      if (!isInvented && !hasOpenName(after, section, key)) continue;
+      const getsVersion = after.isOwnDeployment && isMounted(after, section, key);
+      if (!isInvented && !getsVersion && !hasOpenName(after, section, key)) continue;
 
       const isEdited = (await readContents(before.read, object.file)) !== (await readContents(after.read, later.file));
-      if (isEdited) renamed[section][key] = { ...object, name: object.name + earlierSuffix };
+      if (isEdited)
+        renamed[section][key] = { ...object, name: (object.name ?? scopedName(before.stack, key)) + earlierSuffix };
     }
   }
   return { ...before, loaded: { ...before.loaded, config: { ...config, ...renamed } } };
 }
+
+/** `swarmscope deploy` gives no version to an object that a stack only provides for others. */
+const isMounted = ({ loaded }: CompletedStack, section: 'configs' | 'secrets', key: string): boolean =>
+  Object.values(loaded.config.services).some((service) => service[section]?.some(({ source }) => source === key));
 
 function hasOpenName({ loaded, env, examples }: CompletedStack, section: 'configs' | 'secrets', key: string): boolean {
   return loaded.sources.some(({ document }) => {

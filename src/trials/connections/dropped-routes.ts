@@ -111,6 +111,22 @@ function errorOutcome(copy: CopyView, { proxy: { service: proxy }, route }: List
 
   if (errors.doubledRouter.test(error)) {
     const owners = copy.routesOf(proxy).flatMap((other) => (other.route.id === route.id && other.route.owner) || []);
+    if (new Set(owners).size === 1 && route.id.endsWith('@docker')) {
+      return refuses(
+        say(
+          'The proxy {0} drops the router "{1}", because its Docker provider gives each task of {2} a service of its own.',
+          proxy,
+          route.name,
+          service,
+        ),
+        say(
+          'Add the label traefik.http.services.{0}.loadbalancer.server.port, or move the labels to "deploy.labels" and use Traefik’s swarm provider.',
+          route.name,
+        ),
+        { service, name: `routers.${route.name}` },
+      );
+    }
+
     return because(
       copiedRouter,
       refuses(

@@ -12,6 +12,7 @@ import type { CopySettings } from '../copy/with-copy';
 import { withCopy } from '../copy/with-copy';
 import type { OriginalSwarm } from './original';
 import { hasOtherAliases } from './original';
+import { hasMisplacedLabels } from './roles';
 
 /** A simulated node gets slow with many volumes, so a large copy has more workers. */
 const servicesPerWorker = 40;
@@ -46,12 +47,12 @@ function machinesFor(cluster: ClusterView, services: readonly Service[]) {
 }
 
 /**
- * Places a service that may mount the engine's socket on a node of its real role. The others fill one worker after
- * another: related services follow each other, so that few nodes have to join each network.
+ * Places a service that may mount the engine's socket, or whose containers a proxy may read through it, on a node of its
+ * real role. The others fill one worker after another: related services follow each other, so that few nodes have to join each network.
  */
 function constraintsOf(swarm: OriginalSwarm, service: Service, index: number): string[] {
   const { TaskTemplate, EndpointSpec } = service.Spec;
-  if (TaskTemplate.ContainerSpec?.Mounts?.some(({ Type }) => Type === 'bind')) {
+  if (TaskTemplate.ContainerSpec?.Mounts?.some(({ Type }) => Type === 'bind') || hasMisplacedLabels(service)) {
     const [task] = swarm.tasksOf(service);
     return [`node.role==${swarm.cluster.nodes?.find(({ ID }) => ID === task?.NodeID)?.Spec.Role ?? 'manager'}`];
   }
@@ -71,8 +72,10 @@ function reduced(
   const tasks = swarm.tasksOf(service);
   const wanted = isJob(service) ? 1 : replicasOf(service);
   // A service with changed aliases gets two replicas, because the engine keeps an old alias only if old and new tasks
-  // overlap.
-  const Replicas = Math.min(hasOtherAliases(service) ? 2 : 1, service.Spec.Mode?.Global ? tasks.length || 1 : wanted);
+  // overlap. So does one whose containers a proxy may read side by side, because their labels can collide.
+  const sharesNode = new Set(tasks.map(({ NodeID }) => NodeID)).size < tasks.length;
+  const needsPair = hasOtherAliases(service) || (sharesNode && hasMisplacedLabels(service));
+  const Replicas = Math.min(needsPair ? 2 : 1, service.Spec.Mode?.Global ? tasks.length || 1 : wanted);
   const Mounts = TaskTemplate.ContainerSpec!.Mounts?.map(({ VolumeOptions: _, ...mount }) => mount);
   // NONE turns the health check off. Its words stay, because they show the port of an unknown server.
   const Test = ['NONE', ...(TaskTemplate.ContainerSpec!.Healthcheck?.Test ?? [])];

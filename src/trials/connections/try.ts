@@ -3,6 +3,7 @@
 import { say } from '../../formats/message';
 import { portNotServed } from '../../rules/ports/port-not-served';
 import { unreadConfig } from '../../rules/secrets/unread-config';
+import { untriedLogin } from '../../rules/secrets/untried-login';
 import { hasTls } from '../../simulation/daemon/guest';
 import { traceConnection } from '../../simulation/engine/lab/http';
 import { judgeBoundPort } from './bound-name';
@@ -18,7 +19,7 @@ import { keepUsablePorts } from './port-advice';
 import { findRangeStarts } from './port-ranges';
 import { confirmReplicaPaths } from './replica-paths';
 import { failsByEngine, tryOwnEngine } from './try-engine';
-import { refusedLogin } from './try-login';
+import { tryLogin } from './try-login';
 import { outcomeOfTrace, tryName } from './try-name';
 import { tryRoute, tryUpstream } from './try-route';
 import { offerUnusedServer } from './unknown-names';
@@ -72,17 +73,20 @@ function tryFrom(copy: CopyView, task: RunningTask, connection: Declared): Outco
 
   // The DNS panel can't show a refused login, so that outcome has no question.
   const refusal = judgeLogins(copy, connection, leadsTo ?? []);
+  if (refusal?.code === untriedLogin.code)
+    return { ...(outcome.isPartial ? outcome : refusal), leadsTo, question, hops };
   return refusal ? { ...refusal, leadsTo, hops } : { ...outcome, question, hops };
 }
 
 /** If a name has several owners and one refuses the client, the name is the cause: the password may fit another. */
 function judgeLogins(copy: CopyView, connection: Declared, servers: readonly string[]): Outcome | undefined {
   const { service, host, detail: { login } = {} } = connection;
-  const outcomes = servers.map(
-    (server) =>
-      (login && refusedLogin(copy, service, server, login)) ??
-      judgeChangedServer(copy, service, server, login !== undefined),
-  );
+  const outcomes = servers.map((server) => {
+    const ofLogin = login && tryLogin(copy, service, server, login);
+    if (ofLogin?.result === 'fails') return ofLogin;
+
+    return judgeChangedServer(copy, service, server, login !== undefined && !login.isFile) ?? ofLogin;
+  });
 
   const refusals = outcomes.filter((outcome) => outcome?.result === 'fails');
   if (refusals.length === 0) return outcomes.find(Boolean);

@@ -71,13 +71,24 @@ export function precedentsOf(service: Service, tasks: readonly ObservedTask[], s
     if (!cause && !repeats && !hasStopped && !(alike.find(isInSlot) === task && isJob(service))) continue;
 
     const working = proofs.filter((run) => run.outcome === 'running' || changedAt(run.task) >= changedAt(task));
+    const retries = alike.filter((other) => isWanted(other) && !working.some((run) => run.task.ID === other.ID));
+    const IsPast = retries.length === 0 && !followsFromImage(task);
+
     // A change of the constraints may fix the failure, by selecting a node that has what the task needs.
-    if (working.length === 0)
-      found.push(here, precedentOf(task, [...(cause ?? exitTraits), 'Constraints'], outcomeOf(task)));
-    else if ((cause || !task.Slot) && !working.some((run) => run.task.NodeID === task.NodeID)) found.push(here);
+    const placedAlike = precedentOf(task, [...(cause ?? exitTraits), 'Constraints'], outcomeOf(task));
+    if (working.length === 0) found.push({ ...here, IsPast }, { ...placedAlike, IsPast });
+    else if ((cause || !task.Slot) && !working.some((run) => run.task.NodeID === task.NodeID))
+      found.push({ ...here, IsPast });
   }
   return found;
 }
+
+/** While the swarm still wants such a task, a repair would have let it start. */
+const isWanted = ({ DesiredState }: Task): boolean => DesiredState === 'running' || DesiredState === 'ready';
+
+/** An image with a digest never changes, so nobody can repair what it lacks. */
+const followsFromImage = ({ Spec, Status: { Err = '' } }: Task): boolean =>
+  Boolean(Spec.ContainerSpec?.Image?.includes('@')) && (otherPlatform.test(Err) || missingCommand.test(Err));
 
 /**
  * True if a task's node lacked a bound path, or an image that no registry has, within the last hour. The service

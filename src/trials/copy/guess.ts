@@ -11,9 +11,12 @@ export interface Guess {
   /** The outcome that the copy should force for the service's tasks. */
   readonly kind: 'starts' | 'healthy' | 'runs';
   readonly waives?: NodeSetting;
+  /** True if the failures that the swarm no longer shows don't happen again. */
+  readonly isRepaired?: true;
   readonly doubt?: Problem;
   readonly warning?: Message;
 }
 
 /** Two guesses with one key have the same effect on a copy. */
-export const keyOfGuess = ({ service, kind, waives }: Guess): string => JSON.stringify([service, kind, waives]);
+export const keyOfGuess = ({ service, kind, waives, isRepaired }: Guess): string =>
+  JSON.stringify([service, kind, waives, isRepaired]);

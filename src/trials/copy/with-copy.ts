@@ -1,4 +1,5 @@
 // The one way from stack files or a running swarm to a running copy.
+
 import { uniqBy } from 'es-toolkit/array';
 import type { ServiceSpec } from '../../api';
 import type { Files } from '../../simulation/unix/files';
@@ -6,6 +7,8 @@ import type { ClusterView } from '../../stack/checks';
 import type { ComposeConfig } from '../../stack/compose/types';
 import type { NamedStack } from '../../stack/project/together';
 import { combinedConfig } from '../../stack/project/together';
+import type { NetworkOwners } from '../complete/fitting/assumed-networks';
+import { findNetworkOwners } from '../complete/fitting/assumed-networks';
 import type { Assumption } from '../complete/fitting/assumption';
 import { defaultMachineSize, fittingCluster, foldersOf } from '../complete/fitting/fitting-cluster';
 import type { Neighbour } from '../complete/fitting/neighbours';
@@ -25,11 +28,12 @@ import { TrialCluster } from './trial-cluster';
 export interface StackNeeds {
   readonly config: ComposeConfig;
   readonly files: MountedFiles;
+  readonly owners?: NetworkOwners;
 }
 
 export function findNeeds(stacks: readonly NamedStack[], disk: Files | undefined): StackNeeds {
   const config = combinedConfig(stacks.map(withExpandedPaths));
-  return { config, files: mountedFiles(config, disk) };
+  return { config, files: mountedFiles(config, disk), owners: findNetworkOwners(stacks) };
 }
 
 /** What a copy assumes in order to get past its own gaps. */
@@ -103,7 +107,7 @@ export async function withCopy<Answer>(source: CopySource, ask: (copy: Copy) => 
 }
 
 function fitSwarm({ cluster: given, stacks, specs = [] }: CopySource, neighbours: readonly Neighbour[]) {
-  const fitting = stacks && !given ? fittingCluster(stacks.config, stacks.files) : undefined;
+  const fitting = stacks && !given ? fittingCluster(stacks.config, stacks.files, stacks.owners) : undefined;
   const cluster = given ?? (fitting ? { ...fitting.view, services: neighbours.map(neighbourService) } : {});
   const assumptions = fitting ? [...fitting.assumptions, ...neighbours.map(neighbourAssumption)] : [];
 

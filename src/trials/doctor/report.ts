@@ -153,6 +153,7 @@ export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Conn
     services: services ?? [],
     tried,
     errors: connections.errors,
+    removedSites: connections.removedSites,
     proxies: findEdgeProxies(swarm),
     failures: failuresByService(diagnosis.problems),
     awaitedBy,

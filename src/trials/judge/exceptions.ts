@@ -20,12 +20,14 @@ import { updateDeadlock } from '../../rules/updates/update-deadlock';
 import { updateStuck } from '../../rules/updates/update-stuck';
 import { isFileProblem } from '../../stack/checks/file-problem';
 import { restsOnNodes } from '../copy/blame/data';
+import { isBrokenConnection } from '../plan/connection-problem';
 import type { Plan } from '../plan/plan';
 import { listRemovedServices } from '../plan/removed-services';
 import { changeOf, changesKey } from '../plan/verdict';
 import type { Facts } from './facts';
 import type { WaitedProblem } from './planned';
 import { isPlanned } from './planned';
+import { lacksProof } from './proof';
 
 interface Case extends Facts {
   readonly age: Age;
@@ -74,6 +76,13 @@ const exceptions: readonly Exception[] = [
       kind === 'connection'
         ? { message: say('Already failing: {0}', [message]), clause: 'a connection fails already' }
         : { clause: 'the files have an older problem' },
+  },
+  {
+    excuse: 'other-stack',
+    applies: isFaultOfOtherStack,
+    reason: say('It is the fault of another stack, and the connection didn’t work before either.'),
+    lowersTo: 'note',
+    reword: () => ({ clause: 'a connection of another stack fails' }),
   },
   {
     excuse: 'passed-in-plan',
@@ -199,6 +208,12 @@ const exceptions: readonly Exception[] = [
     lowersTo: 'doubt',
   },
   {
+    excuse: 'unproven',
+    applies: lacksProof,
+    reason: say('Nothing proves it before the real run.'),
+    lowersTo: 'doubt',
+  },
+  {
     excuse: 'only-in-files',
     applies: (problem, { plan }) => problem.kind === 'file' && plan !== undefined && isSparedByTrial(problem, plan),
     reason: say('The files have this error, but the trial doesn’t fail for it.'),
@@ -215,6 +230,15 @@ export function findException(problem: Problem, age: Age, facts: Facts) {
       return { ...exception, level };
   }
   return undefined;
+}
+
+/** A stack answers for another stack's connection only if it breaks one that worked, or if it has to change for it. */
+function isFaultOfOtherStack(problem: Problem, { plan }: Case): boolean {
+  if (!isBrokenConnection(problem) || !plan?.stack || !plan.services) return false;
+
+  const { service, fault, before } = problem.connection;
+  const isOwn = (name = '') => changeOf(plan, name) !== undefined;
+  return before !== 'works' && !isOwn(service) && !isOwn(fault?.service);
 }
 
 /** A copy can't show every fault that stops a task, so a change that brings in such a fault still fails. */

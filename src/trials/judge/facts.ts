@@ -5,6 +5,7 @@ import type { Gate } from '../../problems/gate';
 import type { Judgement } from '../../problems/judgement';
 import type { Problem } from '../../problems/problem';
 import type { AcceptingComment } from '../../rules/check/accepting';
+import type { ImageFacts } from '../../simulation/daemon/images/facts';
 import type { Plan } from '../plan/plan';
 
 export interface Facts {
@@ -17,6 +18,8 @@ export interface Facts {
   readonly silenced?: ReadonlySet<Problem>;
   /** The comments of the stack's files that accept a harm. */
   readonly comments?: readonly AcceptingComment[];
+  /** What is known about the images of the stack's services, by the services' full names. */
+  readonly images?: ReadonlyMap<string, ImageFacts> | undefined;
   /** True if the stack's files may not be deployed. */
   readonly isUnsure?: boolean | undefined;
   /** True if nothing suggests that the swarm has several nodes. */

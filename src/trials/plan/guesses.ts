@@ -4,17 +4,22 @@ import type { ContainerSpec } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { isAtOrBelow } from '../../formats/paths';
+import { verbatim } from '../../observation/swarm-problem';
 import type { Cause } from '../../rules/cause';
 import { missingProgram } from '../../rules/images/missing-program';
 import { neededName } from '../../rules/names/name';
 import { doubtOf } from '../../rules/on-copy';
+import { earlierFailure } from '../../rules/unchecked/earlier-failure';
 import { untriedHealthCheck } from '../../rules/unchecked/health-check';
 import { unsimulatedProgram } from '../../rules/unchecked/program';
 import { restsOnExample } from '../../rules/unchecked/stand-in';
+import { imageContents } from '../../simulation/daemon/images/contents';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import type { Evidence, TrialService } from '../../stack/change/changed-service';
 import { uncertainSettings } from '../../stack/change/fields';
 import { shortName } from '../../stack/convert/namespace';
+import { mayInstall } from '../../stack/images/added-programs';
+import { baseName } from '../../stack/project/disk';
 import { imageDefinitionOf } from '../complete/fitting/assumed-images';
 import { unknownHost } from '../complete/fitting/neighbours';
 import { coversPath } from '../complete/repository/executables';
@@ -62,14 +67,26 @@ export function guessFor(
   evidence: Evidence,
 ): Guess | undefined {
   if (end.isProven) return undefined;
+  if (end.isPast) return guessForRepair(service, end);
   return (
     guessForGap(service, end, context, evidence) ??
     guessForLack(service, end) ??
     guessForMode(service, end, context) ??
     guessForInvention(service, end, context) ??
     guessForDockerfile(service, end, context) ??
+    guessForReplacedProgram(service, end, context) ??
     guessForImageFile(service, end, context)
   );
+}
+
+/** Handles a failure that only the swarm's history shows, and that the user may have repaired since. */
+function guessForRepair({ name }: FailedService, { message }: End): Guess {
+  const question = say(
+    'Earlier tasks of {0} failed with the same settings. Swarmscope can’t see whether you have repaired that.',
+    name,
+  );
+  const doubt = { ...doubtOf(earlierFailure, [name], question), evidence: [verbatim(message)] };
+  return { service: name, kind: 'starts', isRepaired: true, doubt };
 }
 
 /** Handles a connection that an undescribed image refuses only because we don't know its ports. */
@@ -151,6 +168,29 @@ function guessForDockerfile({ name, image }: FailedService, end: End, { images }
   );
   return assumeSuccess(name, end, doubt);
 }
+
+const wordSeparator = /[\s;&|()"'`]+/;
+
+/** Handles a health check that calls one of the base's programs, although the Dockerfile may install another version. */
+function guessForReplacedProgram({ name, image, wanted }: FailedService, end: End, context: ChangeContext) {
+  const { definition, healthCheck } = imageFacts(image, context.images);
+  const test = wanted.TaskTemplate.ContainerSpec?.Healthcheck?.Test ?? healthCheck?.value.Test ?? [];
+  if (end.reason !== 'unhealthy' || !definition?.parent) return undefined;
+
+  const { tools } = imageContents(definition.parent);
+  const called = test.flatMap((part) => part.split(wordSeparator)).map(baseName);
+  const program = called.find((word) => tools.has(word) && !shells.has(word) && mayInstall(definition, word));
+  if (!program) return undefined;
+
+  const doubt = say(
+    'Swarmscope doesn’t know whether the health check of {0} passes. It fails with the {1} of the base image, but the Dockerfile may install another one.',
+    name,
+    program,
+  );
+  return assumeSuccess(name, end, doubt);
+}
+
+const shells: ReadonlySet<string> = new Set(['sh', 'bash', 'true', 'false', 'exit', 'echo', 'test']);
 
 /** Handles a script that fails after it has touched one of its image's own files. */
 function guessForImageFile(

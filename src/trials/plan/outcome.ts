@@ -24,8 +24,8 @@ export interface Failure extends Pick<ServiceProblem, 'code' | 'message' | 'evid
   readonly service: string;
   readonly fix?: Message;
   readonly symptom?: Symptom;
-  /** The end of a new task. `isProven` is true if the real swarm's tasks ended the same way. */
-  readonly end?: TaskEnd & { readonly isProven: boolean };
+  /** The end of a new task. The real swarm's tasks end the same way if `isProven`, and once did if `isPast`. */
+  readonly end?: TaskEnd & { readonly isProven: boolean; readonly isPast?: boolean };
 }
 
 export interface Outcome {
@@ -123,8 +123,9 @@ async function firstEnd(trial: TrialCluster, { JobStatus }: Service, rollout?: R
   const error = stripRuntimePrefix(task?.Status.Err ?? failed[0]?.error ?? '');
   if (!end && !error) return undefined;
   const precedent = task && precedentFor(task, store.get('service', task.ServiceID ?? '')?.Precedents);
-  const isProven = !!precedent && isFailure(precedent);
-  return { ...(end ?? { reason: 'engine-error', output: error, message: error }), isProven };
+  const isPast = precedent?.IsPast === true;
+  const isProven = !!precedent && isFailure(precedent) && !isPast;
+  return { ...(end ?? { reason: 'engine-error', output: error, message: error }), isProven, isPast };
 }
 
 /**

@@ -7,7 +7,8 @@ import { applyEdits } from '../../../stack/fixes/text-edits';
 import type { CheckOptions } from '../check';
 import { checkStacks } from '../check';
 
-export interface Surroundings extends Pick<CheckOptions, 'engine' | 'images' | 'isProject'> {
+export interface Surroundings
+  extends Pick<CheckOptions, 'engine' | 'images' | 'isProject' | 'absentMounts' | 'meantAbsent'> {
   /** The texts of the files beside the stack file. */
   readonly files?: Readonly<Record<string, string>>;
   /** The description of the swarm. */

@@ -9,7 +9,9 @@ import type { ServiceText } from './texts';
 
 export interface Login {
   readonly user: string | undefined;
+  /** The password, or with `isFile` the path of its file. */
   readonly password: string;
+  readonly isFile?: boolean;
   /** The text that has the password. */
   readonly in: ServiceText;
 }
@@ -58,9 +60,12 @@ export function loginFor({ in: text, start }: Reference, beside: readonly Servic
   if (inText) return { user: named, password: inText, in: text };
 
   // A bare PASSWORD may be the client's own, and a user in the URL has a login of its own.
-  const sibling = siblings?.password.get(stem);
-  const isUnrelated = (stem === '' && !named) || text.text.includes('@') || siblings?.passwordFile.get(stem);
-  return sibling?.text && !isUnrelated ? { user: named, password: sibling.text, in: sibling } : undefined;
+  const file = siblings?.passwordFile.get(stem);
+  const sibling = file ?? siblings?.password.get(stem);
+  const isUnrelated = (stem === '' && !named) || text.text.includes('@');
+  if (!sibling?.text || isUnrelated) return undefined;
+
+  return { user: named, password: sibling.text, in: sibling, ...(file && { isFile: true }) };
 }
 
 /** The settings with which a server starts. */
@@ -80,20 +85,22 @@ const placeholder = /^\/run\/secrets\/|\$[({A-Za-z_]|\{\{|^["']|["']$/;
 const isLiteral = (password: string): boolean =>
   !placeholder.test(password) && !hasUnknownPart(password) && !password.includes(hiddenValue);
 
-/** Returns the passwords by user name. A password that comes from a file is undefined. */
-function accountsOf({ facts, variables, command }: ServerSettings): Map<string, string | undefined> {
-  const accounts = new Map<string, string | undefined>();
+type Password = Pick<Login, 'password' | 'isFile'>;
+
+/** Returns the passwords by user name. */
+function accountsOf({ facts, variables, command }: ServerSettings): Map<string, Password> {
+  const accounts = new Map<string, Password>();
 
   for (const { user = '', password, defaultUser } of facts.software.logins ?? []) {
     const name = variables[user] || defaultUser;
-    if (name && (variables[password] || variables[`${password}_FILE`]))
-      accounts.set(name, variables[password] || undefined);
+    const value = variables[password] || variables[`${password}_FILE`];
+    if (name && value) accounts.set(name, { password: value, isFile: !variables[password] });
   }
 
   // The flag's value must be a whole word, or a password with a space would be cut.
   const [, flagged] = passwordFlag.exec(command.join(' ')) ?? [];
   const isCut = flagged && command.some((word) => word.startsWith(`${flagged} `));
-  if (flagged && !isCut) accounts.set('default', flagged);
+  if (flagged && !isCut) accounts.set('default', { password: flagged });
 
   return accounts;
 }
@@ -107,18 +114,46 @@ const trustsEveryone = memoizeByObject(({ variables, command }: ServerSettings):
 export function requiredPasswords(server: ServerSettings): (string | undefined)[] {
   if (trustsEveryone(server)) return [];
 
-  return [...accountsOf(server).values()].map((password) => (password && isLiteral(password) ? password : undefined));
+  return [...accountsOf(server).values()].map((password) => readPassword(password).text);
 }
 
-/** Returns the passwords that a server accepts for a login. The list is empty if they aren't known. */
-export function acceptedPasswords(server: ServerSettings, { user, password }: Login): string[] {
-  if (!isLiteral(password) || trustsEveryone(server)) return [];
+/** What is known of a password: the secret that holds it, and its text. */
+export interface KnownPassword {
+  readonly key?: string | undefined;
+  readonly text?: string | undefined;
+}
 
+/** Returns the secret that a service has at a path. */
+export type ReadSecret = (path: string) => KnownPassword | undefined;
+
+const lastLineBreaks = /[\r\n]+$/;
+
+function readPassword({ password, isFile }: Password, readSecret?: ReadSecret): KnownPassword {
+  if (!isFile) return { text: isLiteral(password) ? password : undefined };
+
+  const { key, text } = readSecret?.(password) ?? {};
+  return { key, text: text?.replace(lastLineBreaks, '') };
+}
+
+/** `open`: the server asks for no password that we know of. `untried`: one of the two passwords is unknown. */
+export type LoginResult = 'open' | 'accepted' | 'refused' | 'untried';
+
+export function compareLogin(
+  server: ServerSettings,
+  login: Login,
+  secrets: { readonly ofClient: ReadSecret; readonly ofServer: ReadSecret },
+): LoginResult {
   const accounts = accountsOf(server);
-  // A client that names no user has one in its code, unless the server has only the default user.
-  if (user === undefined && server.mayHaveMoreAccounts && !accounts.has('default')) return [];
+  if (accounts.size === 0 || trustsEveryone(server)) return 'open';
 
-  const passwords = user === undefined ? [...accounts.values()] : [accounts.get(user)];
-  const known = passwords.flatMap((accepted) => (accepted !== undefined && isLiteral(accepted) ? accepted : []));
-  return known.length === passwords.length ? known : [];
+  const { user } = login;
+  const given = readPassword(login, secrets.ofClient);
+  const fitting = [...accounts].filter(([name]) => user === undefined || name === user);
+  const accepted = fitting.map(([, password]) => readPassword(password, secrets.ofServer));
+  if (accepted.some(({ key, text }) => (key && key === given.key) || (text && text === given.text))) return 'accepted';
+
+  // A client that names no user has one in its code, unless the server has only the default user.
+  const mayHaveOwnAccount = user === undefined && server.mayHaveMoreAccounts && !accounts.has('default');
+  const isKnown = accepted.length > 0 && [given, ...accepted].every(({ text }) => text !== undefined);
+  return isKnown && !mayHaveOwnAccount ? 'refused' : 'untried';
 }

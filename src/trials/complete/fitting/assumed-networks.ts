@@ -3,15 +3,45 @@
 import type { NetworkResource } from '../../../api';
 import { quoteIfNeeded } from '../../../formats/words';
 import type { ComposeConfig } from '../../../stack/compose/types';
+import { scopedName, stackLabel } from '../../../stack/convert/namespace';
 import { defaultNetwork, networksOf } from '../../../stack/convert/objects';
+import type { NamedStack } from '../../../stack/project/together';
+import { listSharedObjects } from '../../../stack/project/together';
 
 const ownNetworks = new Set(['bridge', 'host', 'ingress', 'none', defaultNetwork]);
 
 /** Docker's default subnet has 253 addresses. The nodes, global services and restarting tasks need some of them. */
 const addressesInDefaultSubnet = 200;
 
+/** The stacks to which networks belong, by the networks' names. */
+export type NetworkOwners = ReadonlyMap<string, string>;
+
+/**
+ * A network with a stack's prefix comes from that stack, if the stack creates it. Inventing it as made by hand would make
+ * Docker refuse the stack. Only the stack's `earlier` files can show that it took the network from elsewhere.
+ */
+export function findNetworkOwners(stacks: readonly NamedStack[], earlier: readonly NamedStack[] = []): NetworkOwners {
+  const listNetworks = (named: NamedStack, role: 'needs' | 'creates') =>
+    listSharedObjects(named, role).flatMap(({ section, name }) => (section === 'networks' ? name : []));
+  const wasBorrowed = (stack: string, name: string) =>
+    earlier.some(
+      (old) =>
+        old.stack === stack &&
+        listNetworks(old, 'needs').includes(name) &&
+        !listNetworks(old, 'creates').includes(name),
+    );
+
+  return new Map(
+    stacks.flatMap((named) =>
+      listNetworks(named, 'creates')
+        .filter((name) => name.startsWith(scopedName(named.stack, '')) && !wasBorrowed(named.stack, name))
+        .map((name) => [name, named.stack] as const),
+    ),
+  );
+}
+
 /** Returns the external networks that services join. A crowded one gets a large subnet, which can't run full. */
-export function assumedNetworks(config: ComposeConfig): NetworkResource[] {
+export function assumedNetworks(config: ComposeConfig, owners?: NetworkOwners): NetworkResource[] {
   const addresses = new Map<string, number>();
   for (const service of Object.values(config.services)) {
     for (const key of networksOf(service)) {
@@ -42,11 +72,12 @@ export function assumedNetworks(config: ComposeConfig): NetworkResource[] {
     ConfigOnly: false,
     Containers: null,
     Options: null,
-    Labels: null,
+    Labels: owners?.has(Name) ? { [stackLabel]: owners.get(Name) ?? '' } : null,
   }));
 }
 
-export function networkCommand({ Name, IPAM }: NetworkResource): string {
+export function networkCommand({ Name, IPAM, Labels }: NetworkResource): string {
+  const labels = Object.entries(Labels ?? {}).map((label) => `--label ${quoteIfNeeded(label.join('='))}`);
   const subnets = (IPAM.Config ?? []).map(({ Subnet }) => `--subnet ${quoteIfNeeded(Subnet ?? '')}`);
-  return ['docker network create --driver overlay', ...subnets, quoteIfNeeded(Name)].join(' ');
+  return ['docker network create --driver overlay', ...subnets, ...labels, quoteIfNeeded(Name)].join(' ');
 }

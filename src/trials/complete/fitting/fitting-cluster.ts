@@ -5,6 +5,7 @@ import { commentLine, quoteIfNeeded } from '../../../formats/words';
 import type { ClusterView } from '../../../stack/checks';
 import type { ComposeConfig } from '../../../stack/compose/types';
 import { misspeltNetworks } from '../../../stack/project/proxy-networks';
+import type { NetworkOwners } from './assumed-networks';
 import { assumedNetworks, networkCommand } from './assumed-networks';
 import type { Assumption, AssumptionKind } from './assumption';
 import { statedAssumption } from './assumption';
@@ -40,11 +41,12 @@ const onEach = (command: string): string => `${command}  # on each node`;
 export function fittingCluster(
   config: ComposeConfig,
   files: Pick<ReadonlySet<string>, 'has'> = new Set(),
+  owners?: NetworkOwners,
 ): FittingCluster {
   const assumptions: Assumption[] = [];
   const assume = (kind: AssumptionKind, name: string, line: string) => assumptions.push({ kind, name, line });
 
-  const networks = assumedNetworks(config);
+  const networks = assumedNetworks(config, owners);
   const misspelt = misspeltNetworks(config);
   for (const network of networks.filter(({ Name }) => !misspelt.has(Name)))
     assume('network', network.Name, networkCommand(network));

@@ -3,13 +3,14 @@
 import type { Service } from '../../../api';
 import type { Message } from '../../../formats/message';
 import { english, say } from '../../../formats/message';
-import type { RepeatedError } from '../../../observation/logged-errors';
+import type { RemovedSite, RepeatedError } from '../../../observation/logged-errors';
 import type { ReadLogs } from '../../../observation/logs';
 import { logRequestOf } from '../../../observation/logs';
 import type { Unchecked } from '../../../observation/swarm-problem';
 import { markAsNews, shortList } from '../../../observation/swarm-problem';
 import type { TriedConnection } from '../connection';
 import { connectionKey } from '../connection';
+import { readsRouteLabels } from '../roles';
 import type { RouteAnswers, RouteVerdict } from './answers';
 import { collectAnswers, confirmRoute, describeRoute, describeUnseen, judgeAnswers, reachesServer } from './answers';
 import { logWindow, readEarlierRequests } from './before';
@@ -20,6 +21,7 @@ import type { LogVerdict } from './logged-swarm';
 import { LoggedSwarm } from './logged-swarm';
 import type { Outage, RisenErrors } from './outages';
 import { explainOutage } from './outages';
+import { findRemovedSites } from './removed-sites';
 import type { Deployment, Repeat } from './repeats';
 import { findRepeats, judgeRepeats } from './repeats';
 import { findProxy } from './route-requests';
@@ -40,6 +42,7 @@ export interface LogEvidence {
   readonly doubted: readonly string[];
   /** The worst repeated error of each service, among those that belong to no connection. */
   readonly errors: readonly RepeatedError[];
+  readonly removedSites: readonly RemovedSite[];
 }
 
 interface EvidenceOptions {
@@ -148,6 +151,7 @@ export async function withLogEvidence(
 
   return {
     errors,
+    removedSites: searched.filter(readsRouteLabels).flatMap((proxy) => findRemovedSites(proxy, all, logged)),
     tried: corrected,
     quotes,
     outages,
@@ -281,7 +285,10 @@ function chooseLogs(
     connections.flatMap((connection) => findUnprovenPort(connection, logged)?.server ?? []);
 
   const open = tried.filter(({ result, isPartial }) => result !== 'works' || isPartial);
-  const proxies = new Set(tried.flatMap((connection) => findProxy(connection, logged) ?? []));
+  const proxies = new Set([
+    ...tried.flatMap((connection) => findProxy(connection, logged) ?? []),
+    ...searched.filter(readsRouteLabels).map(({ Spec }) => Spec.Name),
+  ]);
   const servers = new Set(listServers(tried));
   const routed = tried.filter((connection) => findProxy(connection, logged)).flatMap(({ leadsTo = [] }) => leadsTo);
   const names = [

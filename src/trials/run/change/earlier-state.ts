@@ -9,6 +9,8 @@ import { sameSpec } from '../../../simulation/swarm/orchestrator/spec-equality';
 import type { ClusterView } from '../../../stack/checks';
 import type { ComposeConfig } from '../../../stack/compose/types';
 import { combinedConfig, inDeploymentOrder } from '../../../stack/project/together';
+import type { NetworkOwners } from '../../complete/fitting/assumed-networks';
+import { findNetworkOwners } from '../../complete/fitting/assumed-networks';
 import { withExpandedPaths } from '../../complete/fitting/path-templates';
 import type { Guess } from '../../copy/guess';
 import type { MountedFiles } from '../../copy/mounted-files';
@@ -31,6 +33,7 @@ export class EarlierState {
   readonly config: ComposeConfig;
   /** The mounted files before the change, and those that only the change mounts. */
   readonly files: MountedFiles;
+  readonly owners: NetworkOwners;
   /** Docker's answer to each earlier stack that the copy has refused. */
   readonly refusals = new Map<string, string>();
   readonly #stacks: readonly StackContext[];
@@ -44,6 +47,7 @@ export class EarlierState {
     const before = this.#stacks.map(withExpandedPaths);
     const after = later.map(withExpandedPaths);
     this.config = joinConfigs(before, after);
+    this.owners = findNetworkOwners([...before, ...after], before);
 
     const filesAfter = mountedFiles(combinedConfig(after), settings.disk);
     this.files = new Map([...filesAfter, ...mountedFiles(combinedConfig(before), earlier.disk)]);

@@ -23,9 +23,10 @@ export function addPrecedents(
   const answer = registry?.get(image);
   const known = service.Precedents ?? [];
   const canPull = answer?.kind === 'found' && withRegistryAuth;
-  const all: Precedent[] = known.filter(
-    (precedent) => isFailure(precedent) && !(canPull && precedent.Kind === 'rejected' && precedent.When.Image),
-  );
+  const own = guesses.filter((guess) => guess.service === name);
+  const isRepaired = ({ Kind, When, IsPast }: Precedent) =>
+    (canPull && Kind === 'rejected' && When.Image) || (IsPast && own.some((guess) => guess.isRepaired));
+  const all: Precedent[] = known.filter((precedent) => isFailure(precedent) && !isRepaired(precedent));
   if (answer?.kind === 'missing' && imageOf(Spec) === image)
     all.push(precedentOf(task, ['Image'], { Kind: 'rejected', Err: `No such image: ${imageOf(Spec)}` }));
 
@@ -38,7 +39,6 @@ export function addPrecedents(
 
   // If the simulation was wrong about the service's current containers, don't trust it for the new ones either.
   const standIns = known.filter((precedent) => !isFailure(precedent));
-  const own = guesses.filter((guess) => guess.service === name);
   const kinds = [
     ...standIns.map(({ Kind }) => Kind),
     ...own.map(({ kind }) => kind),

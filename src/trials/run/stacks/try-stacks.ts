@@ -104,7 +104,7 @@ async function deployTogether(
   review: Parameters<typeof tryStacks>[2],
 ): Promise<TriedStack[]> {
   const earlier = settings.earlier && new EarlierState(settings.earlier, settings, stacks);
-  const { config, files: mounted } = earlier ?? findNeeds(stacks, settings.disk);
+  const { config, files: mounted, owners } = earlier ?? findNeeds(stacks, settings.disk);
   const files = new Map([...boundProxyFiles(settings.cluster, stacks), ...mounted]);
 
   let filled = settings.cluster;
@@ -121,7 +121,7 @@ async function deployTogether(
   const source: CopySource = {
     ...settings,
     cluster: filled && withStandIns(filled, stacks),
-    stacks: { config, files: shortenMedia(files) },
+    stacks: { config, files: shortenMedia(files), owners },
     focus: (cluster) => nearStacks(cluster, stacks, contents, files),
     contents,
     descriptions: new Map(stacks.flatMap(({ loaded, stack }) => [...descriptionsOf(loaded.config, stack)])),
