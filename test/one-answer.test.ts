@@ -267,6 +267,58 @@ it.each(fileProblems)('%s', async (_, from, to, answer, ofCheck) => {
   expect(doctor).toEqual(place.startsWith('site.conf') || cause === 'unknown-name' ? [] : [cause]);
 });
 
+describe('a failure that the plan proves from the specs is one for the doctor once they run', () => {
+  const socket = '/var/run/docker.sock:/var/run/docker.sock';
+  const onManager = { placement: { constraints: ['node.role==manager'] } };
+  const gate = (provider: string) => ({
+    image: 'traefik:v3.6',
+    command: [`--providers.${provider}=true`, '--entrypoints.web.address=:80'],
+    ports: ['80:80'],
+    volumes: [socket],
+    deploy: onManager,
+  });
+  const rule = { 'traefik.http.routers.hello.rule': 'Host(`hello.test`)' };
+  const port = { 'traefik.http.services.hello.loadbalancer.server.port': '80' };
+  const ofContainers = (labels: object, replicas: number) => ({
+    gate: gate('docker'),
+    hello: { image: 'traefik/whoami', labels, deploy: { ...onManager, replicas } },
+  });
+  const ofService = (labels: object) => ({
+    gate: gate('swarm'),
+    hello: { image: 'traefik/whoami', deploy: { labels, replicas: 2 } },
+  });
+  const calling = (environment: object) => ({
+    app: { image: 'acme/app:1', environment },
+    db: { image: 'postgres:17', environment: { POSTGRES_PASSWORD: 'quince' } },
+  });
+
+  it.each<[string, object, string[]]>([
+    ['two containers that name their service', ofContainers({ ...rule, ...port }, 2), []],
+    ['one container that doesn’t', ofContainers(rule, 1), []],
+    ['two containers that don’t', ofContainers(rule, 2), ['proxy-error']],
+    [
+      'a container with an unknown middleware',
+      ofContainers({ ...rule, 'traefik.http.routers.hello.middlewares': 'zip' }, 1),
+      ['proxy-error'],
+    ],
+    ['a service without its port', ofService(rule), ['missing-port-label']],
+    ['a wrong port', calling({ DB_URL: 'postgres://postgres:quince@db:5433' }), ['port-not-served']],
+    ['a wrong password', calling({ DB_URL: 'postgres://postgres:pear@db:5432' }), ['other-password']],
+  ])('%s', async (_, services, codes) => {
+    const { host, client, write } = await servedSwarm();
+    const file = write('stack.yml', JSON.stringify({ services }));
+    const planned = await jsonOf(plan, '--host', host, '--stack=shop', file);
+
+    const { loaded, read } = await loadForDeployment([file], { ...stackFiles, folder: '/', env: {} });
+    await deployStack(client, loaded.config, { stack: 'shop' }, { read, out() {}, err() {} });
+    await client.lab.step({ milliseconds: 60_000 });
+    const { tried } = await connectionsIn({ cluster: await readCluster(client), host: nodeTimers });
+
+    const failing = (all: readonly Found[]) => all.filter(isFailing).map(({ code }) => code);
+    expect({ plan: failing(planned.connections), doctor: failing(tried) }).toEqual({ plan: codes, doctor: codes });
+  });
+});
+
 describe('every command reads a stack alike', () => {
   const scenario = 'stacks: {shop: stack.yml}\ntests: {runs: {steps: [{deploy: shop}]}}';
   const lenient = ['--for=10s', '--allow-down=1h', '--allow-failed=1'];

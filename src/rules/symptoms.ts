@@ -1,4 +1,4 @@
-// Each symptom with the causes that can have it, the most usual one first. A case of a wider cause comes before that.
+// Each symptom with the causes that can have it, the most usual one first.
 
 import type { Cause, UsualSymptom } from './cause';
 import type { Answer } from './connection-symptom';
@@ -49,12 +49,12 @@ export interface ListedSymptom extends UsualSymptom {
 }
 
 const ofNames = [
-  formerTaskName,
   noSharedNetwork,
   unknownName,
   ignoredName,
   ownNameTooLate,
   noTask,
+  formerTaskName,
   gossipPortClosed,
   outsideNameServer,
   noWayOut,

@@ -1,7 +1,9 @@
 import { globSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { causeOf } from './codes';
 import { causes } from './list';
+import { findProof } from './proofs';
 import type { Table } from './testing/table';
 import { isAsWanted } from './testing/table';
 
@@ -25,6 +27,12 @@ for (const file of files) {
       it.each(cases.map((one) => [one.condition, one] as const))('%s', async (_, one) => {
         const found = await one.find();
         expect(isAsWanted(found, one), `wanted ${one.wanted.join(' | ')}\nfound ${found.join('\n| ')}`).toBe(true);
+
+        // The judge would make a doubt of it.
+        const cause = causeOf({ code: path.basename(file, '.examples.ts') });
+        const isConclusion = cause && !cause.inSwarm && !cause.inTasks && !cause.inProbe && !cause.inReport;
+        if (isConclusion && found.some((text) => /^(?:failure|harm)\b/.test(text)))
+          expect(findProof(cause), 'provenBy').toBeDefined();
       });
     });
   }

@@ -26,10 +26,16 @@ const shortIdLength = 12;
 const hasName = ({ ID, Status }: Task, name: string): boolean =>
   Status.ContainerStatus?.ContainerID?.slice(0, shortIdLength) === name || name.split('.')[2] === ID;
 
-function testFormerTasks({ host, client, isGuess }: LocatedSymptom, swarm: ExaminedSwarm): Verdict {
-  const task = host && !isGuess ? swarm.tasks?.find((one) => hasName(one, host)) : undefined;
-  const server = byID(swarm.services, task?.ServiceID)?.Spec.Name;
-  if (!host || !task || !server || isRunning(task)) return 'ruled-out';
+/** Returns the name of the service whose ended task had a symptom's host name. */
+export function findFormerOwner({ host, isGuess }: LocatedSymptom, swarm: ExaminedSwarm): string | undefined {
+  const task = host && !isGuess ? swarm.tasks?.find((one) => hasName(one, host) && !isRunning(one)) : undefined;
+  return task && byID(swarm.services, task.ServiceID)?.Spec.Name;
+}
+
+function testFormerTasks(symptom: LocatedSymptom, swarm: ExaminedSwarm): Verdict {
+  const { host = '', client } = symptom;
+  const server = findFormerOwner(symptom, swarm);
+  if (!server) return 'ruled-out';
 
   return {
     confirmed: say('The name {0} belonged to an earlier task of {1}, and ended with it.', host, server),

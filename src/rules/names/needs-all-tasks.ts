@@ -80,7 +80,7 @@ function checkMembers(
 
 /** Matches the names of settings that look for peers. A name to register under, or a cluster's own, has none of these words. */
 const discoverySetting =
-  /^(?=.*dns)(?=.*(?:cluster|discover|query|peer|service|srv))|seed|gossip|memberlist|headless|peers?(?:$|[-_.](?:discovery|host|dns|addr|list))|(?:^|[-_.])(?:join|members)(?:$|[-_.])|initial[-_.]hosts/i;
+  /^(?=.*dns)(?=.*(?:cluster|discover|query|peer|service|srv))|seed|gossip|memberlist|headless|peers?(?:$|[-_.](?:discovery|dns|addr|list))|(?:^|[-_.])(?:join|members)(?:$|[-_.])|initial[-_.]hosts/i;
 const notAnAddress = /advertis|listen|bind|cluster[-_.]*(?:name|label|id)$|prefix|key$|secret|token|password/i;
 /** Matches a setting inside a value, such as Java's `-Djgroups.dns.query=NAME`. */
 const innerSetting = /(?<![\w.-])([\w.-]+)=([^\s=;]+)/g;
@@ -97,8 +97,9 @@ function checkDiscovery({ view, names }: FileFacts, report: Report, name: string
       if (!discoverySetting.test(key) || notAnAddress.test(key)) continue;
 
       for (const { 0: host, index } of value.matchAll(hostInList)) {
-        const [owner] = names.find(host);
-        if (owner?.service === name && findBalancedService(view, host, owner))
+        // A task's own host name leads to the task itself.
+        const owners = names.find(host).filter(({ service }) => service === name);
+        if (owners.length > 0 && owners.every((owner) => findBalancedService(view, host, owner)))
           reportVirtualAddress(view, report, text, host, at + index);
       }
     }

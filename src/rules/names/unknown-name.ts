@@ -1,3 +1,4 @@
+import { findFormerOwner } from './former-task-name';
 import { closestSpelling } from '../../formats/spelling';
 import { joinSentences } from '../../observation/fixes';
 import { attachmentsOf } from '../../observation/observation';
@@ -110,6 +111,7 @@ function testName(symptom: LocatedSymptom, swarm: ExaminedSwarm): Verdict {
     return { confirmed: cause, fix };
   }
   if (holder.kind !== 'nobody' && holder.kind !== 'outside') return 'ruled-out';
+  if (findFormerOwner(symptom, swarm)) return 'ruled-out';
 
   const { DNSConfig } = client.Spec.TaskTemplate.ContainerSpec ?? {};
   // An outside host may be a customer's, so only the quoted line names it.

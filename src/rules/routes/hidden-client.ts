@@ -13,6 +13,7 @@ import type { FileFacts } from '../in-files';
 export const meshAddressRefused: UsualSymptom = {
   title: 'A server refuses a client with an address of the routing mesh',
   text: /(?:access forbidden by rule, client:|\b(?:denied|forbidden|blocked|banned|untrusted|not allowed)\b[^.]{0,40}\b(?:from|client|ip|proxy):?) ['"]?10\.(?:0|255)\.0\.\d|\b(?:host|ip|client|address) ['"]?10\.(?:0|255)\.0\.\d+['"]? is not (?:allowed|trusted|permitted)|no pg_hba\.conf entry for host "10\.(?:0|255)\.0\./i,
+  question: /(?:(?:client|source|real|visitor)[-_ ]?ip|remote[-_ ]?addr|forwarded).{0,40}\b10\.(?:0|255)\.0\.\d/i,
   manual: 'network-troubles.md#virtual-ips-and-the-routing-mesh',
 };
 

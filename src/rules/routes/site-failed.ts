@@ -8,6 +8,7 @@ import { raiseLimit } from './error-responses';
 
 export const siteFailed: Cause = {
   code: 'site-failed',
+  provenBy: 'swarm',
   page: {
     title: 'A site doesn’t answer after a deployment',
     what: 'At the end of `doctor --wait`, a site that you passed with `--url` still doesn’t answer, or answers with a 4xx or 5xx status. Redirects without end count too. 401 and 407 don’t, 403 counts only if the address has worked earlier in the wait, and 429 only if more than four in five requests get it.',

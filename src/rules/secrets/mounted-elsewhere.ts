@@ -32,6 +32,7 @@ export const mountedElsewhere: Cause = {
 };
 
 const absolutePath = /(?<=^|[\s="',]|file:(?:\/\/)?)\/[\w.@-]+(?:\/[\w.@-]+)*(?=$|[\s"',;])/g;
+const anyPath = /(?<![\w.@-])(?:\/[\w.@-]+)+/g;
 const fileEnding = /[^/]\.[a-z]\w{1,9}$/i;
 const socketOrFolder = /\.(?:sock|d)$/;
 const script = /\.(?:sh|bash|envsh)$/;
@@ -63,10 +64,10 @@ function checkService(
   if (hasUnknownPart(mounted)) return;
 
   const texts = [...serviceTexts(view, name, 'environment'), ...serviceTexts(view, name, 'command')];
-  const settings = [...texts.map(({ text }) => text), settingFiles(view, service, contents)].join('\n');
+  const named = new Set([...texts.map(({ text }) => text), settingFiles(view, service, contents)].join('\n').match(anyPath));
   const usualPlaces = serviceFacts(service).settingsFiles?.value ?? [];
   const unused = files.filter(
-    (file) => !settings.includes(file) && !usualPlaces.some((place) => isAtOrBelow(file, place)),
+    (file) => !named.has(file) && !usualPlaces.some((place) => isAtOrBelow(file, place)),
   );
 
   for (const text of texts.filter((one) => !namesSecretFile(one))) {

@@ -62,6 +62,16 @@ const stackWith = (environment: object) => ({
   stack: { services: { app: { image: 'acme/app', environment }, db: server } },
 });
 
+const inSecret = (password: string) => ({
+  stack: {
+    services: {
+      db: { secrets: ['db'], environment: { POSTGRES_PASSWORD: undefined, POSTGRES_PASSWORD_FILE: '/run/secrets/db' } },
+    },
+    secrets: { db: { file: 'db.txt' } },
+  },
+  files: { 'db.txt': password },
+});
+
 export const tables = [
   table(
     inFiles(otherPassword),
@@ -83,6 +93,8 @@ export const tables = [
       'warning',
     ],
     ['a file replaces the password', setting({ DB_PASSWORD_FILE: '/run/secrets/a' })],
+    ['the server’s secret has another password', inSecret('right\n'), /^harm(?!.*right)/s],
+    ['the server’s secret has the same password', inSecret('wrong\n')],
     ['the password is the path of a secret', setting({ DB_PASSWORD: '/run/secrets/db' })],
     ['the password has an unset variable', setting({ DB_PASSWORD: 'a$UNSET' })],
     ['a snapshot hides the password', setting({ DB_PASSWORD: hiddenValue })],

@@ -66,7 +66,7 @@ export interface AnalysisRequest {
   readonly trial?: TrialRequest;
 }
 
-export type CompletedStack = CompleteStack & Pick<StackInput, 'stack' | 'isNeighbour'>;
+export type CompletedStack = CompleteStack & Pick<StackInput, 'stack' | 'isNeighbour' | 'isOwnDeployment'>;
 
 /** What `deploy` has decided about a stack before its plan. It is plain data, because it may cross threads. */
 export interface PreparedStack {

@@ -2,7 +2,7 @@
 
 import { say } from '../../formats/message';
 import { beforeDeploy } from '../../stack/deploy/read';
-import { findObjectsOfCircles } from '../../stack/project/together';
+import { findObjectsOfCircles, listSharedObjects } from '../../stack/project/together';
 import type { AnalysedStack, CompletedStack } from '../analysis/analysis';
 import type { Completion, RequestWithTrial } from '../analysis/complete';
 import { completeRound, findNear } from '../analysis/complete';
@@ -185,10 +185,35 @@ function findGap(before: Plan | undefined, after: Plan | undefined): Gap | undef
   return undefined;
 }
 
-/** No order can deploy a circle, so the files don't show that the swarm has its networks as the base declares them. */
-function doubtOwnerOfNetwork({ refusal = '' }: Plan, base: readonly CompletedStack[]): Gap | undefined {
-  const network =
-    refusal && findObjectsOfCircles(base).find(({ name }) => refusal.includes(`with name ${name} already exists`));
+/**
+ * The files don't show who owns a network of a circle, which no order can deploy. Nor do they show that for one which only
+ * the other stacks took from elsewhere.
+ */
+function doubtOwnerOfNetwork({ stack, refusal }: Plan, base: readonly CompletedStack[]): Gap | undefined {
+  if (!refusal) return undefined;
+
+  const isRefused = ({ name }: { readonly name: string }) =>
+    refusal.includes(`network with name ${name} already exists`);
+  const listRefused = (role: 'needs' | 'creates') =>
+    base.flatMap((named) =>
+      listSharedObjects(named, role)
+        .filter(isRefused)
+        .map(({ name }) => ({ name, user: named.stack })),
+    );
+  const step = say('Plan it against your swarm or a snapshot.');
+
+  const needs = listRefused('needs');
+  const [invented] = listRefused('creates').length === 0 && needs.every(({ user }) => user !== stack) ? needs : [];
+  if (invented) {
+    const reason = say(
+      'if somebody has made the network {0} by hand, Docker answers: {1}',
+      invented.name,
+      firstLine(refusal),
+    );
+    return { reason, step, isGuess: true };
+  }
+
+  const network = findObjectsOfCircles(base).find(({ name }) => refusal.includes(`with name ${name} already exists`));
   if (!network) return undefined;
 
   return {
@@ -198,7 +223,7 @@ function doubtOwnerOfNetwork({ refusal = '' }: Plan, base: readonly CompletedSta
       network.owner.stack,
       firstLine(refusal),
     ),
-    step: say('Plan it against your swarm or a snapshot.'),
+    step,
     isGuess: true,
   };
 }

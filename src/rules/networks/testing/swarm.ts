@@ -27,6 +27,8 @@ interface TaskInput {
   /** The network of its address, by default `back`. */
   readonly network?: string;
   readonly address?: string;
+  /** The ID of its container. */
+  readonly container?: string;
 }
 
 interface NetworkInput extends Partial<NetworkResource> {
@@ -127,6 +129,7 @@ export function buildSwarm(input: SwarmInput): ExaminedSwarm {
       created = age,
       network = 'back',
       address,
+      container,
     } = facts;
     const owner = buildService([service, input.services[service] ?? {}]);
     const task = taskOf(owner, state, now - created, now - age);
@@ -140,7 +143,12 @@ export function buildSwarm(input: SwarmInput): ExaminedSwarm {
       NodeID: node,
       DesiredState: desired ?? task.DesiredState,
       Status: node
-        ? { ...task.Status, Err: error, PortStatus: { Ports: owner.Endpoint.Ports } }
+        ? {
+            ...task.Status,
+            ...(container && { ContainerStatus: { ContainerID: container } }),
+            Err: error,
+            PortStatus: { Ports: owner.Endpoint.Ports },
+          }
         : { State: state, Timestamp: task.UpdatedAt, Err: error },
       NetworksAttachments: attachments,
     } as Task;
