@@ -278,7 +278,8 @@ describe('a failure that the plan proves from the specs is one for the doctor on
     deploy: onManager,
   });
   const rule = { 'traefik.http.routers.hello.rule': 'Host(`hello.test`)' };
-  const port = { 'traefik.http.services.hello.loadbalancer.server.port': '80' };
+  const portLabel = 'traefik.http.services.hello.loadbalancer.server.port';
+  const port = { [portLabel]: '80' };
   const ofContainers = (labels: object, replicas: number) => ({
     gate: gate('docker'),
     hello: { image: 'traefik/whoami', labels, deploy: { ...onManager, replicas } },
@@ -296,11 +297,7 @@ describe('a failure that the plan proves from the specs is one for the doctor on
     ['two containers that name their service', ofContainers({ ...rule, ...port }, 2), []],
     ['one container that doesn’t', ofContainers(rule, 1), []],
     ['two containers that don’t', ofContainers(rule, 2), ['proxy-error']],
-    [
-      'a container with an unknown middleware',
-      ofContainers({ ...rule, 'traefik.http.routers.hello.middlewares': 'zip' }, 1),
-      ['proxy-error'],
-    ],
+    ['a container with a wrong port', ofContainers({ ...rule, [portLabel]: '81' }, 1), ['port-not-served']],
     ['a service without its port', ofService(rule), ['missing-port-label']],
     ['a wrong port', calling({ DB_URL: 'postgres://postgres:quince@db:5433' }), ['port-not-served']],
     ['a wrong password', calling({ DB_URL: 'postgres://postgres:pear@db:5432' }), ['other-password']],

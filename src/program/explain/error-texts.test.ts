@@ -96,10 +96,7 @@ it.each([
   ['write /var/lib/docker/tmp/502: no space left on device', /^A node’s disk is full/],
   ['dial tcp 10.0.1.4:5432: connect: connection refused', /^A connection is refused.*port-not-served.*own-localhost/s],
   ['connect ETIMEDOUT 10.0.1.4:6379', /^A connection hangs.*data-port-closed.*checksum-offload/s],
-  [
-    'Error: connect ECONNREFUSED 127.0.0.1:5432',
-    /^A connection is refused[^`]*`own-localhost/s,
-  ],
+  ['Error: connect ECONNREFUSED 127.0.0.1:5432', /^A connection is refused[^`]*`own-localhost/s],
   [
     'connect() failed (113: No route to host) while connecting to upstream, upstream: "http://10.0.1.2:80/"',
     /\n\n- `cached-address/s,

@@ -1,4 +1,3 @@
-import { findFormerOwner } from './former-task-name';
 import { closestSpelling } from '../../formats/spelling';
 import { joinSentences } from '../../observation/fixes';
 import { attachmentsOf } from '../../observation/observation';
@@ -13,6 +12,7 @@ import type { Report } from '../check/report';
 import type { LocatedSymptom, Verdict } from '../connection-symptom';
 import type { FileFacts } from '../in-files';
 import type { ExaminedSwarm } from '../in-swarm';
+import { findFormerOwner } from './former-task-name';
 import { changeHostTo, levelAtHost, reportAtHost } from './host-problems';
 import type { Lookup } from './lookups';
 import { listLookups } from './lookups';

@@ -64,11 +64,11 @@ function checkService(
   if (hasUnknownPart(mounted)) return;
 
   const texts = [...serviceTexts(view, name, 'environment'), ...serviceTexts(view, name, 'command')];
-  const named = new Set([...texts.map(({ text }) => text), settingFiles(view, service, contents)].join('\n').match(anyPath));
-  const usualPlaces = serviceFacts(service).settingsFiles?.value ?? [];
-  const unused = files.filter(
-    (file) => !named.has(file) && !usualPlaces.some((place) => isAtOrBelow(file, place)),
+  const named = new Set(
+    [...texts.map(({ text }) => text), settingFiles(view, service, contents)].join('\n').match(anyPath),
   );
+  const usualPlaces = serviceFacts(service).settingsFiles?.value ?? [];
+  const unused = files.filter((file) => !named.has(file) && !usualPlaces.some((place) => isAtOrBelow(file, place)));
 
   for (const text of texts.filter((one) => !namesSecretFile(one))) {
     for (const { 0: path, index } of text.text.matchAll(absolutePath)) {

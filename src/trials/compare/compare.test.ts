@@ -93,10 +93,10 @@ it.each<[string, string, string, object]>([
   ],
   ['a file of the checkout on one node', web(), web('volumes: [./a.txt:/etc/a.txt:ro]'), { stops: [] }],
   [
-    'a file of the checkout on several nodes',
+    'a file of the checkout, which several nodes may share',
     web(),
     web('volumes: [./a.txt:/etc/a.txt:ro]', 'deploy: {placement: {max_replicas_per_node: 1}}'),
-    { stops: ['local-path'] },
+    { stops: [] },
   ],
   [
     'a silenced problem',

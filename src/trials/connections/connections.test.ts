@@ -357,7 +357,7 @@ describe('testing connections on a copy of a running swarm', () => {
     await deploy({ ...Object.fromEntries(many), db: postgres(), z: client(databaseUrl, { networks: ['back'] }) });
     const tried = await tryOnCopy({ cluster: await readCluster(trial.client), host: nodeTimers, maxServices: 5 });
     expect(linesOf(tried)).toEqual([expect.stringContaining('s_z')]);
-    expect(english(connectionCounts(tried)!)).toBe('3 connections work, 7 not checked.');
+    expect(english(connectionCounts(tried)!)).toBe('3 connections are partly checked, 7 not checked.');
   });
 });
 

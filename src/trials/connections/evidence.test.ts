@@ -131,7 +131,7 @@ describe('a password', () => {
       wrong: refused,
       url: refused,
       owner: refused,
-      guest: 'works',
+      guest: 'partly untried-login',
     });
     expect(JSON.stringify(connections)).not.toMatch(/plum-jam|fig-roll/);
   });

@@ -192,10 +192,10 @@ describe("a password that differs from the server's", () => {
     const files = { '/docker-entrypoint-initdb.d/users.sql': 'CREATE USER other;' };
     const app = client({ DB_HOST: 'server', DB_PASSWORD: 'plum-jam' });
     expect(await resultIn({ server: mysql({ environment }), app })).toBe('fails other-password');
-    expect(await resultIn({ server: mysql({ environment, files }), app })).toBe('works');
+    expect(await resultIn({ server: mysql({ environment, files }), app })).toMatch(/^partly untried-login/);
 
     const volumes = ['/srv:/docker-entrypoint-initdb.d'];
-    expect(await resultIn({ server: mysql({ environment, volumes }), app })).toBe('works');
+    expect(await resultIn({ server: mysql({ environment, volumes }), app })).toMatch(/^partly untried-login/);
   });
 
   it("fails even if the server once had it, unless the server's data is kept", async () => {

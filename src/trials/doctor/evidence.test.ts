@@ -195,7 +195,7 @@ describe("the doctor's warning about a task that moves away from its volume", ()
 
   it("doctor doesn't repeat left-behind data as a note, and ignores volumes with a plugin driver", async () => {
     const { seen } = await moved({ ...data, VolumeOptions: { DriverConfig: { Name: 'local' } } });
-    expect(codes(seen)).toEqual(['data-left-behind', 'single-manager']);
+    expect(codes(seen)).toEqual(['data-left-behind', 'single-manager', 'node-drained']);
     finds({ ...(await moved(data)).seen, volumes: [{ Name: 'data', Driver: 'rexray' } as never] });
   });
 

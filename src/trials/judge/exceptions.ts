@@ -19,6 +19,7 @@ import { nodeSettings } from '../../rules/unchecked/node-settings';
 import { updateDeadlock } from '../../rules/updates/update-deadlock';
 import { updateStuck } from '../../rules/updates/update-stuck';
 import { isFileProblem } from '../../stack/checks/file-problem';
+import { scopedName } from '../../stack/convert/namespace';
 import { restsOnNodes } from '../copy/blame/data';
 import { isBrokenConnection } from '../plan/connection-problem';
 import type { Plan } from '../plan/plan';
@@ -237,7 +238,7 @@ function isFaultOfOtherStack(problem: Problem, { plan }: Case): boolean {
   if (!isBrokenConnection(problem) || !plan?.stack || !plan.services) return false;
 
   const { service, fault, before } = problem.connection;
-  const isOwn = (name = '') => changeOf(plan, name) !== undefined;
+  const isOwn = (name = '') => changeOf(plan, name) !== undefined || name.startsWith(scopedName(plan.stack, ''));
   return before !== 'works' && !isOwn(service) && !isOwn(fault?.service);
 }
 

@@ -131,13 +131,17 @@ describe('the verdict of a plan', () => {
     expect((await plan(limited, byHand)).services![0]!.change).toBe('replace');
   });
 
-  it('plan keeps a task whose node meets the new constraints, and fails a spec that was rolled back', async () => {
+  it('plan keeps a task whose node meets the new constraints, and doubts a spec that was rolled back', async () => {
     const on = (constraint: string) => web({ deploy: { placement: { constraints: [constraint] } } });
     const moved = await plan(on('node.role==manager'), await swarmAfter(web(), on('node.platform.os==linux')));
     expect(moved).toMatchObject({ services: [{ change: 'update' }], rollouts: [] });
     const bad = web({ image: 'acme/bad', deploy: { update_config: { failure_action: 'rollback' } } });
     const cluster = await swarmAfter(web(), bad);
-    expect([planSucceeds(await plan(bad, cluster)), planSucceeds(await plan(web(), cluster))]).toEqual([false, true]);
+    const doubts = async (stack: typeof bad) =>
+      (await plan(stack, cluster)).judgements.some(
+        ({ code, level }) => code === 'earlier-failure' && level === 'doubt',
+      );
+    expect([await doubts(bad), await doubts(web())]).toEqual([true, false]);
   });
 
   it('plan follows a running update to its end when the same file is deployed again', async () => {

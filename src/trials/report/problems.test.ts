@@ -20,6 +20,7 @@ import {
   linesOf,
   planWith,
   quorum,
+  service,
   withConnections,
 } from './testing/plans';
 
@@ -145,7 +146,11 @@ describe('a refusal', () => {
 
 describe('broken connections', () => {
   const problemsAmong = (...connections: TriedConnection[]) =>
-    problems({ ...withConnections(...connections), ...linesOf({ web: 10, api: 20, db: 30 }, connections) });
+    problems({
+      ...withConnections(...connections),
+      ...linesOf({ web: 10, api: 20, db: 30 }, connections),
+      services: ['web', 'api', 'db'].map((name) => service(name, 'replace')),
+    });
   const fault = { kind: 'settings', service: 'db' } as const;
 
   it('with one cause are one problem, at the service that has to change', () => {
