@@ -25,6 +25,7 @@ export type Excuse =
   | 'unsure'
   | 'unproven'
   | 'other-stack'
+  | 'spare-port'
   | 'simulated-swarm'
   | 'only-in-files'
   | 'settled'

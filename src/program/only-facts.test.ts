@@ -33,6 +33,32 @@ describe('an image or a folder', () => {
     expect((await planOf(files, 'stack.yml')).status).toBe(status);
   });
 
+  it.each([
+    ['v8', 1],
+    ['v8-alpine', 0],
+  ])('an image without a system has a shell if its tag names one: %s', async (tag, status) => {
+    const logs = { image: `amir20/dozzle:${tag}`, entrypoint: ['/bin/sh', '-c', 'sleep 9999'] };
+    expect((await planOf({ 'stack.yml': stackOf({ logs }) }, 'stack.yml')).status).toBe(status);
+  });
+
+  it('a published port that nothing serves stops a release only if it worked, or is the only one', async () => {
+    const publishing = (...ports: string[]) => ({
+      'stack.yml': stackOf({ web: { image: 'nginx:1.27', ports, deploy } }),
+    });
+
+    expect((await planOf(publishing('80:80', '443:443'))).status).toBe(0);
+    expect((await planOf(publishing('443:443'))).status).toBe(1);
+    expect(await statusOfChange(publishing('80:80', '81:80'), publishing('80:80', '81:81'))).toBe(1);
+  });
+
+  it.each([
+    ['REALM', 0],
+    ['HOST', 1],
+  ])('quotes around a service’s name in %s', async (key, status) => {
+    const services = { web: { image: 'acme/web:1', environment: [`${key}="cache"`] }, cache: { image: 'redis:7' } };
+    expect((await planOf({ 'stack.yml': stackOf(services) }, 'stack.yml')).status).toBe(status);
+  });
+
   const restart = (service: object) => {
     const withLevel = (LEVEL: string) => ({
       'stack.yml': stackOf(

@@ -1,4 +1,5 @@
 import type { StackNames } from '../../stack/checks/discovery/names';
+import { holdsNoHost } from '../../stack/checks/discovery/references';
 import { say } from '../../stack/checks/file-problem';
 import { replacementFix } from '../../stack/fixes/fix';
 import type { Path } from '../../stack/yaml/values';
@@ -47,7 +48,7 @@ function checkQuotes({ view, names }: FileFacts, report: Report, path: Path): vo
     const plain = `${key}=${value}`;
     const isSimple = raw === item && !/[:#'"\\\n]/.test(plain);
     const fixes = isSimple ? [replacementFix(view, place, say('Remove the quotes'), plain)] : [];
-    report.add(view, place, isAddress(value, names) ? 'harm' : 'warning', message, { fixes });
+    report.add(view, place, isAddress(key, value, names) ? 'harm' : 'warning', message, { fixes });
   }
 }
 
@@ -59,7 +60,7 @@ function checkEnvFile({ view, names }: FileFacts, report: Report, { path, name: 
     ([key, value]) => /^(["']).*\1$/.test(value ?? '') && (environment[key] ?? value) === value,
   );
   if (quoted.length === 0) return;
-  const addresses = quoted.filter(([, value = '']) => isAddress(value.slice(1, -1), names));
+  const addresses = quoted.filter(([key, value = '']) => isAddress(key, value.slice(1, -1), names));
   const keys = [...new Set([...addresses, ...quoted])].slice(0, 3).map(([key]) => key);
   const message = say(
     'Quotes in the file "{0}" become a part of these values: {1}. Remove the quotes from that file.',
@@ -70,5 +71,5 @@ function checkEnvFile({ view, names }: FileFacts, report: Report, { path, name: 
 }
 
 /** True for a URL, or for the name of a service with an optional port. No client can use one with quotes around it. */
-const isAddress = (value: string, names: StackNames): boolean =>
-  /^[a-z][a-z\d+.:-]*:\/\/\S+$/i.test(value) || names.isKnown(value.replace(/:\d+$/, ''));
+const isAddress = (key: string, value: string, names: StackNames): boolean =>
+  /^[a-z][a-z\d+.:-]*:\/\/\S+$/i.test(value) || (!holdsNoHost(key) && names.isKnown(value.replace(/:\d+$/, '')));

@@ -30,6 +30,7 @@ export const tables = [
     ['it is in a label', member({ deploy: { labels: { name: slot, format: 'json' } } }), '"deploy.labels"'],
     ['the label is a template', member({ labels: { 'name.template': slot } })],
     ['the command calls docker', member({ command: ['docker', 'service', 'create', '--hostname', slot, 'x'] })],
+    ['a script compares a variable with it', member({ command: ['sh', '-c', '[ "$$ID" = "{{.Node.ID}}" ]'] })],
     ['the template is not Swarm’s', member({ command: ['ledger', '{{.Name}}'] })],
   ),
   table(

@@ -28,6 +28,8 @@ const swarmTemplate =
   /\{\{-?\s*(?:index )?\.(?:Task\.(?:ID|Name|Slot)|Service\.(?:ID|Name|Labels)|Node\.(?:ID|Hostname|Platform))\b[^{}]*\}\}/;
 /** Matches the signs of a program that reads Go's templates itself. */
 const readsTemplates = /\bdocker\s|format|template/i;
+/** A script may test whether a variable still has the template. */
+const comparison = /\s[=!]?=\s+["']$/;
 /** Docker passes these settings on as they are. */
 const unfilledKeys = [
   ['command'],
@@ -64,6 +66,8 @@ function checkSetting(view: StackView, report: Report, setting: Path): void {
   for (const { text, path } of texts) {
     const found = swarmTemplate.exec(text);
     if (!found || readsTemplates.test(`${path.slice(setting.length).join(' ')} ${text} ${command}`)) continue;
+
+    if (comparison.test(text.slice(0, found.index))) continue;
 
     const message = say(
       '{0} stays as text in "{1}". Swarm fills in templates only in the host name, the variables and the mounts.',

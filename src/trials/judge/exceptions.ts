@@ -14,17 +14,19 @@ import { brokenConnection } from '../../rules/connections/broken-connection';
 import { dataLeftBehind } from '../../rules/data/data-left-behind';
 import { doubtPlace, isDataProblem } from '../../rules/data/left-data';
 import { movedData } from '../../rules/data/moved-data';
+import { portNotServed } from '../../rules/ports/port-not-served';
 import { siteFailed } from '../../rules/routes/site-failed';
 import { nodeSettings } from '../../rules/unchecked/node-settings';
 import { updateDeadlock } from '../../rules/updates/update-deadlock';
 import { updateStuck } from '../../rules/updates/update-stuck';
 import { isFileProblem } from '../../stack/checks/file-problem';
 import { scopedName } from '../../stack/convert/namespace';
+import type { TriedConnection } from '../connections/connection';
 import { restsOnNodes } from '../copy/blame/data';
 import { isBrokenConnection } from '../plan/connection-problem';
 import type { Plan } from '../plan/plan';
 import { listRemovedServices } from '../plan/removed-services';
-import { changeOf, changesKey } from '../plan/verdict';
+import { changeOf, changesKey, triedConnections } from '../plan/verdict';
 import type { Facts } from './facts';
 import type { WaitedProblem } from './planned';
 import { isPlanned } from './planned';
@@ -84,6 +86,12 @@ const exceptions: readonly Exception[] = [
     reason: say('It is the fault of another stack, and the connection didn’t work before either.'),
     lowersTo: 'note',
     reword: () => ({ clause: 'a connection of another stack fails' }),
+  },
+  {
+    excuse: 'spare-port',
+    applies: isSparePort,
+    reason: say('The port has never answered, and the service has another one that does.'),
+    lowersTo: 'warning',
   },
   {
     excuse: 'passed-in-plan',
@@ -240,6 +248,16 @@ function isFaultOfOtherStack(problem: Problem, { plan }: Case): boolean {
   const { service, fault, before } = problem.connection;
   const isOwn = (name = '') => changeOf(plan, name) !== undefined || name.startsWith(scopedName(plan.stack, ''));
   return before !== 'works' && !isOwn(service) && !isOwn(fault?.service);
+}
+
+/** Nothing shows that anybody needs such a published port. The rule for files only warns of it too. */
+function isSparePort(problem: Problem, { plan }: Case): boolean {
+  if (!isBrokenConnection(problem) || !plan) return false;
+
+  const { kind, code, service, before } = problem.connection;
+  const isWayIn = (other: TriedConnection) =>
+    other.kind === 'port' && other.service === service && other.result === 'works';
+  return kind === 'port' && code === portNotServed.code && before !== 'works' && triedConnections(plan).some(isWayIn);
 }
 
 /** A copy can't show every fault that stops a task, so a change that brings in such a fault still fails. */

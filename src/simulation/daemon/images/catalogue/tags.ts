@@ -16,7 +16,8 @@ const toolsKeptOnAlpine: Readonly<Record<string, RegExp>> = {
 
 /** Adapts an image's base system and tools to its tag. All tags share the image's own programs. */
 export function adaptedToTag(image: ImageDefinition, name: string, tag: string): ImageDefinition {
-  if (image.base === 'alpine' && namesDebian(tag)) return { ...image, base: 'debian' };
+  if (image.base === 'scratch' && tagHasWord(tag, 'alpine')) return { ...image, base: 'alpine' };
+  if ((image.base === 'alpine' || image.base === 'scratch') && namesDebian(tag)) return { ...image, base: 'debian' };
   if (image.base !== 'debian') return image;
   const isAlpine = tagHasWord(tag, 'alpine');
   if (!isAlpine && !tagHasWord(tag, 'slim')) return image;
