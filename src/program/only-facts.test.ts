@@ -188,7 +188,7 @@ it('a proxy’s stack doesn’t answer for the routes that other stacks copy fro
 });
 
 it.each([
-  ['rollback', 0, 'whether you have repaired that'],
+  ['rollback', 0, 'whether you have fixed that'],
   ['pause', 1, 'bind source path does not exist'],
 ])('a missing folder stops a plan only while the swarm shows it: %s', async (failure_action, status, words) => {
   const { host, client, write } = await servedSwarm();

@@ -13,7 +13,7 @@ export const earlierFailure: Cause = {
     what: 'Tasks of the service fail or keep exiting in your swarm, and the plan can’t tell whether the change removes the cause.',
     details: [
       'If you revert the service to its previous settings, the plan doesn’t assume that the failure affects those too.',
-      'An earlier failure stops a release only while the swarm still tries such tasks, or if an image with a digest lacks the command or the platform. After a rollback you may have repaired the cause, such as a missing folder, so it is this doubt.',
+      'An earlier failure stops a release only while the swarm still tries such tasks, or if an image with a digest lacks the command or the platform. After a rollback you may have fixed the cause, such as a missing folder, so it is this doubt.',
       'You also get it if a node has lacked a mounted path or an image within the last hour, and a new task may go there.',
     ],
     fix: 'Read the cause with `docker service logs SERVICE`. If the tasks are meant to exit, add the label `swarmscope.one-shot=true`.',

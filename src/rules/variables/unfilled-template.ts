@@ -14,12 +14,12 @@ export const unfilledTemplate: Cause = {
   inFiles: checkTemplates,
   page: {
     title: 'Swarm doesn’t fill in this template',
-    what: 'The program gets the braces as text. So each task announces the same name, which nobody can resolve.',
+    what: 'The process gets the braces as text. So each task announces the same name, which nobody can resolve.',
     rule: 'Swarm fills in templates such as `{{.Task.Slot}}` only in the host name, the variables and the mounts, and in a config or secret that has `template_driver: golang`.',
     details: [
       'A text that calls `docker`, or that has a format or a template, may be meant for its program, and gets no warning.',
     ],
-    fix: 'Put the template into a variable, and let a shell or the program read that.',
+    fix: 'Put the template into a variable, and let a shell or the process read that.',
     example: 'environment: {SLOT: "{{.Task.Slot}}"}\ncommand: [sh, -c, "exec ledger --name member$$SLOT"]',
   },
 };

@@ -82,7 +82,7 @@ export function guessFor(
 /** Handles a failure that only the swarm's history shows, and that the user may have repaired since. */
 function guessForRepair({ name }: FailedService, { message }: End): Guess {
   const question = say(
-    'Earlier tasks of {0} failed with the same settings. Swarmscope can’t see whether you have repaired that.',
+    'Earlier tasks of {0} failed with the same settings. Swarmscope can’t see whether you have fixed that.',
     name,
   );
   const doubt = { ...doubtOf(earlierFailure, [name], question), evidence: [verbatim(message)] };
