@@ -103,9 +103,10 @@ async function planOf(folder: string, text: string) {
   return listLines(listProblemsIn(out));
 }
 
-/** Leaves out the notes, and the doubts that have no underline. */
+/** Leaves out the notes, and the doubts that have no underline. A problem in the files keeps its own without a proof. */
 function listLines(problems: readonly Told[]): string[] {
-  const weighty = problems.filter(({ level }) => level !== 'note' && level !== 'doubt');
+  const isUnproven = ({ reason = '' }: Told) => reason.startsWith('Nothing proves it');
+  const weighty = problems.filter((one) => one.level !== 'note' && (one.level !== 'doubt' || isUnproven(one)));
 
   return distinct(weighty.map(({ code, place }) => `${code} ${near(place)}`));
 }
