@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { defineConfig } from 'vitest/config';
 import { root } from './scripts/lib.mjs';
-import { runsInSuite, suiteOfUnitFile, unitFiles } from './scripts/test/suites.mjs';
+import { testFiles } from './scripts/test/suites.mjs';
 import './test/own-environment.mjs';
 
 /** True if a test replaces a module, which only Vitest's own module runner can do, or the editor's timers. */
@@ -11,15 +11,13 @@ function isMocking(file) {
   return /\bvi\.(?:doMock|mock|resetModules)\b/.test(text) || (isOfEditor && text.includes('vi.useFakeTimers'));
 }
 
-const mocking = unitFiles().filter(isMocking);
+const mocking = testFiles.unit.filter(isMocking);
 
 /** This test waits for finalizers, which may stop coming in a process that has run many other files. */
 const finalizers = 'src/client/background/list-sender.test.ts';
 
 /** This test runs a thread out of memory, which ends the whole process where the young generation is larger than the limit. */
 const outOfMemory = 'src/client/background/open.long.test.ts';
-
-const otherSuite = unitFiles().filter((file) => !runsInSuite(suiteOfUnitFile(file)));
 
 /** The swarm, its network and its DNS have to work without guests. */
 const withoutGuests = [
@@ -61,8 +59,6 @@ const sharingModules = {
 export default defineConfig({
   test: {
     environment: 'node',
-    // Each project adds its own exclusions to these.
-    exclude: otherSuite,
     globalSetup: ['scripts/build/just-bash.mjs'],
     setupFiles: ['test/seed.mjs', 'test/patience.mjs', 'test/shell-library.mjs'],
     // These limits only end a test that hangs. A busy machine is ten times as slow, so no test sets a limit of its own.

@@ -232,7 +232,7 @@ if (spawnSync('pngquant', ['--version']).error) {
 }
 
 exitOnSignals();
-installHost();
+await installHost();
 
 // The workbench counts as ready when its Explorer shows a file.
 const emptyFolder = path.join(root, 'out/tutorial');

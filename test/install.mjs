@@ -9,8 +9,6 @@ import os from 'node:os';
 import path from 'node:path';
 import { parse } from 'yaml';
 
-os.setPriority(Math.max(os.getPriority(), 7)); // Other tests run in parallel and have priority.
-
 const root = path.resolve(import.meta.dirname, '..');
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'swarmscope install ü ')); // Users' folder names have spaces and umlauts too.
 const checkout = path.join(scratch, 'checkout');

@@ -20,7 +20,7 @@ async function executable() {
     const desktop = findDesktop() ?? (await downloadDesktop());
     if (desktop || !hostSupported) return desktop;
   }
-  installHost();
+  await installHost({ withLogs: false });
   return path.join(repo, 'test/host/code-offline.mjs');
 }
 

@@ -7,10 +7,6 @@ permissions:
   contents: read
 jobs:
   test:
-    strategy:
-      fail-fast: false
-      matrix:
-        suite: [all, real]
     runs-on: ubuntu-latest
     container:
       image: node:26-bookworm
@@ -25,9 +21,9 @@ jobs:
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
       - run: npm ci
-      - run: npm run test:${{ matrix.suite }}
+      - run: npm run test:real
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: shots-${{ matrix.suite }}
+          name: shots
           path: out/shots

@@ -12,6 +12,7 @@ import { parseArgs } from 'node:util';
 import { hostSupported, installHost, installVsix, startServer } from '../../test/host/host.mjs';
 import { node, root } from '../lib.mjs';
 import { downloadDesktop, findDesktop, hasDisplay } from '../test/desktop.mjs';
+import { canCompile } from '../test/needs.mjs';
 import { demoSource, firstLook, startDir as stateDir, demoFolder as workspace } from './demo-folder.mjs';
 
 const { values: options } = parseArgs({
@@ -62,7 +63,7 @@ async function serve() {
       'No desktop VS Code was found. Please install one, or name it in VSCODE_PATH (the server build needs Linux x64).',
     );
   }
-  installHost({ withoutCompiler: true });
+  await installHost({ withLogs: canCompile() });
   await build('scripts/release/package.mjs', 'Packaging the extension');
   const extensionsDir = path.join(stateDir, 'extensions');
   await installVsix({ vsix: path.join(root, 'out/swarmscope.vsix'), dataDir: stateDir, extensionsDir });

@@ -1,25 +1,63 @@
-// Says which tests belong to `npm test` (the suite "quick"), which to `npm run test:long`, and which only to
-// `npm run test:all` (the suite "release"). A file's path decides.
-import { files } from '../lib.mjs';
+// Lists the test files, and says which of them a command line chooses. A file's path decides whether it is quick.
+import fs from 'node:fs';
+import path from 'node:path';
+import { parseArgs } from 'node:util';
+import { files, root } from '../lib.mjs';
 
 /** These folders hold the frozen imitations, the shell with its tools, and the comparisons with real programs. */
 const longFolders = ['src/imitations/', 'src/simulation/unix/', 'test/conformance/'];
 
-export function suiteOfUnitFile(file) {
-  const isLong = file.endsWith('.long.test.ts') || longFolders.some((folder) => file.startsWith(folder));
-  return isLong ? 'long' : 'quick';
+const isQuick = (file) =>
+  file.endsWith('.test.ts') &&
+  !file.endsWith('.long.test.ts') &&
+  !longFolders.some((folder) => file.startsWith(folder));
+
+const suites = { quick: isQuick, long: (file) => !isQuick(file), all: () => true };
+
+const inTests = files('test');
+
+/** The programs in test/conformance share the files `lib*.mjs`. */
+const conformanceProgram = /^test\/conformance\/(?!lib)[^/]+\.mjs$/;
+
+/** The test files of each runner. */
+export const testFiles = {
+  unit: [...files('src'), ...inTests].filter((file) => file.endsWith('.test.ts') && !file.startsWith('test/host/')),
+  host: inTests.filter((file) => file.endsWith('.test.ts') && file.startsWith('test/host/')),
+  walks: inTests.filter((file) => file.endsWith('.walk.mjs')),
+  programs: ['test/install.mjs', ...inTests.filter((file) => conformanceProgram.test(file))],
+  licences: ['test/licences.mjs'],
+  // The recordings of real engines lie outside the checkout.
+  replay: process.env.SWARMSCOPE_ORACLE ? ['scripts/replay.mjs'] : [],
+};
+
+function refuse(sentence) {
+  console.error(sentence);
+  process.exit(2);
 }
 
-export const suiteOfWalk = (file) =>
-  ['quick', 'release'].find((suite) => file.startsWith(`test/ui/${suite}/`)) ?? 'long';
-
-/** Without `TEST_SUITE` all suites run, as for a single part or a chosen file. */
-export const runsInSuite = (suite) => (process.env.TEST_SUITE || suite) === suite;
-
-/** Lists the files that Vitest runs. The host tests have a runner of their own. */
-export function unitFiles() {
-  const isTest = (file) => file.endsWith('.test.ts') && !file.startsWith('test/host/');
-  return [...files('src', isTest), ...files('test', isTest)];
+function toProjectPath(given) {
+  // npm runs a script in the project's folder, wherever the user is.
+  const absolute = path.resolve(process.env.INIT_CWD ?? '.', given);
+  if (!fs.existsSync(absolute)) refuse(`There is no file or folder ${given}.`);
+  return path.relative(root, absolute).replaceAll(path.sep, '/') || '.';
 }
 
-export const walkFiles = () => files('test/ui', (file) => file.endsWith('.walk.mjs'));
+/** Reads `[--suite quick|long|all] [--shard I/N] [PATH...]`. */
+export function readChoice(args) {
+  const options = { suite: { type: 'string', default: 'all' }, shard: { type: 'string', default: '1/1' } };
+  const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
+  if (!Object.hasOwn(suites, values.suite)) refuse(`--suite takes ${Object.keys(suites).join(', ')}.`);
+
+  const [shard, shardCount] = values.shard.split('/').map(Number);
+  if (!(Number.isInteger(shard) && shard >= 1 && shard <= shardCount)) refuse('--shard takes a part, such as 2/5.');
+
+  const paths = positionals.map(toProjectPath);
+  const isNamed = (file) => paths.some((named) => named === '.' || `${file}/`.startsWith(`${named}/`));
+  return {
+    suite: values.suite,
+    paths,
+    includes: (file) => suites[values.suite](file) && (paths.length === 0 || isNamed(file)),
+    /** A filter that gives each entry of a list to exactly one shard. */
+    isInShard: (_, index) => index % shardCount === shard - 1,
+  };
+}

@@ -1,12 +1,14 @@
 // Starts the VS Code server and a Chromium that connects to it. Used by `npm start`, the test launcher and the UI
 // walks.
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { run } from '../../scripts/lib.mjs';
 
 export const repo = path.resolve(import.meta.dirname, '../..');
-export const hostDir = process.env.VSCODE_HOST_DIR ?? path.join(repo, '.vscode-test/host');
+const hostDir = process.env.VSCODE_HOST_DIR ?? path.join(repo, '.vscode-test/host');
 const node24 = path.join(hostDir, 'node/bin/node');
 const serverMain = path.join(hostDir, 'vscode/out/server-main.js');
 
@@ -43,25 +45,18 @@ export const quietSettings = {
 /** True if this machine can run VS Code's server build. */
 export const hostSupported = process.platform === 'linux' && process.arch === 'x64';
 
-/**
- * Installs VS Code's server build if it is missing, and returns its folder. Throws if the installation fails.
- * `withoutCompiler` accepts a host without log files if the compilers for its logging module are missing.
- */
-export function installHost({ withoutCompiler = false } = {}) {
-  if (process.env.VSCODE_HOST_DIR) return hostDir; // A host supplied by the caller is used unchanged.
-  const args = [path.join(repo, 'test/host/install.sh')];
-  if (withoutCompiler) args.push('--without-compiler');
-  const { status } = spawnSync('bash', args, { stdio: 'inherit' });
-  if (status !== 0) throw new Error('The VS Code host could not be installed (test/host/install.sh failed).');
-  return hostDir;
+/** Installs VS Code's server build if it is missing. Its logs and output channels need compilers. Throws if it fails. */
+export async function installHost({ withLogs = true } = {}) {
+  if (process.env.VSCODE_HOST_DIR) return; // A host supplied by the caller is used unchanged.
+
+  const { code } = await run('bash', ['test/host/install.sh', ...(withLogs ? ['--compile'] : [])]);
+  if (code !== 0) throw new Error('The VS Code host could not be installed (test/host/install.sh failed).');
 }
 
 /** Exits on Ctrl-C and termination signals, so that the exit handlers stop this process's servers. */
 export function exitOnSignals() {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => process.exit(130));
 }
-
-const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Returns `port` if it is free. Returns another free port if `port` is taken or 0. */
 function freePort(port = 0) {
@@ -215,13 +210,6 @@ export async function startBrowser({ profileDir, headless = true, viewport = usu
 export async function installVsix({ vsix, dataDir, extensionsDir }) {
   const where = ['--server-data-dir', dataDir, '--extensions-dir', extensionsDir];
   const args = [serverMain, ...where, '--install-extension', path.resolve(vsix), '--force'];
-  const child = spawn(node24, args, { stdio: ['ignore', 'pipe', 'pipe'] });
-  let output = '';
-  for (const stream of [child.stdout, child.stderr]) {
-    stream.on('data', (chunk) => {
-      output += chunk;
-    });
-  }
-  const code = await new Promise((resolve) => child.once('close', resolve));
+  const { code, output } = await run(node24, args, { quiet: true });
   if (code !== 0) throw new Error(`Installing ${path.basename(vsix)} failed:\n${output}`);
 }

@@ -1,9 +1,8 @@
 // Runs the UI tests, which are called walks: every *.walk.mjs below test/ui.
-//   node test/ui/run.mjs [PART OF A FILE NAME...]
+//   node test/ui/run.mjs [--shard I/N] [PATH...]
 // A walk exports `options` (see Workbench.open) and a default function that gets the workbench and `step`:
 //   export default async function walk(workbench, step) { await step('opens the trees', async () => {...}); }
 // A walk that doesn't use the workbench exports another driver class as `Place`.
-// `npm test` runs the walks in test/ui/quick, and `npm run test:long` the others.
 //
 // Starting a workbench takes longer than many walks do. A walk can therefore name another walk in `follows`, to reuse
 // that walk's window with a new swarm. If the named walk isn't selected, its own predecessor is used. If there is no
@@ -19,26 +18,24 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { provideFreshPackage } from '../../scripts/test/fresh-package.mjs';
-import { runsInSuite, suiteOfWalk, walkFiles } from '../../scripts/test/suites.mjs';
+import { readChoice, testFiles } from '../../scripts/test/suites.mjs';
 import { exitOnSignals, installHost, repo } from '../host/host.mjs';
 import { runWalk } from './run-walk.mjs';
 
-const chosen = process.argv.slice(2);
+const choice = readChoice(process.argv.slice(2));
 const lanes = Number(process.env.UI_LANES ?? 2);
 
 exitOnSignals();
 if (!(await provideFreshPackage())) process.exit(1);
-installHost();
+await installHost();
 const found = await Promise.all(
-  walkFiles().map(async (relative) => {
+  testFiles.walks.map(async (relative) => {
     const file = path.join(repo, relative);
     const name = path.basename(file, '.walk.mjs');
-    return { ...(await import(pathToFileURL(file))), name, suite: suiteOfWalk(relative), size: fs.statSync(file).size };
+    return { ...(await import(pathToFileURL(file))), name, relative, size: fs.statSync(file).size };
   }),
 );
-const walks = found.filter(({ name, suite }) =>
-  chosen.length > 0 ? chosen.some((part) => `${name}.walk.mjs`.includes(part)) : runsInSuite(suite),
-);
+const walks = found.filter(({ relative }) => choice.includes(relative));
 /** Returns the selected walk whose window the given walk reuses. */
 function predecessorOf({ follows }) {
   const named = found.find(({ name }) => name === follows);
@@ -49,11 +46,12 @@ const routeOf = (walk) => [walk, ...walks.filter((next) => predecessorOf(next) =
 const sizeOf = (route) => route.reduce((total, { size }) => total + size, 0);
 // Starts the largest walks first, as they take longest. Otherwise one lane would be idle while another finishes a long
 // walk.
-const waiting = walks
+const routes = walks
   .filter((walk) => !predecessorOf(walk))
   .map(routeOf)
   .sort((a, b) => sizeOf(b) - sizeOf(a));
-if (waiting.flat().length < walks.length) throw new Error('Some walks follow each other in a circle.');
+if (routes.flat().length < walks.length) throw new Error('Some walks follow each other in a circle.');
+const waiting = routes.filter(choice.isInShard);
 const results = [];
 const again = [];
 const lane = async () => {
