@@ -1,17 +1,8 @@
-import { posix } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { migrateWorkspaceState } from './migrate-memory';
 import { readAnswers, rememberAnswers } from './stacks/answers';
 
-vi.mock('vscode', () => {
-  const uri = (path: string) => ({ path, toString: () => `file://${path}` });
-  return {
-    Uri: {
-      parse: (text: string) => uri(text.replace('file://', '')),
-      joinPath: (base: { path: string }, ...parts: string[]) => uri(posix.join(base.path, ...parts)),
-    },
-  };
-});
+vi.mock('vscode', () => import('./testing/fake-editor'));
 
 function contextWith(state: Record<string, unknown>, answers: object = {}) {
   let secret = JSON.stringify(answers);

@@ -3,7 +3,7 @@ import type { EngineClient } from '../../client/engine-client';
 import type { App } from '../app';
 import { loginsFor } from './logins';
 
-vi.mock('vscode', () => ({ l10n: {}, window: {} }));
+vi.mock('vscode', () => import('../testing/fake-editor'));
 vi.mock('../../client/node/user-logins', () => ({ userLogins: () => async () => undefined }));
 
 const app = { real: 'prod', context: { globalState: { get: () => ({}) } } } as unknown as App;

@@ -10,11 +10,12 @@ import { say } from '../../formats/message';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { listenHttp } from '../../simulation/engine/listeners/http-listener';
 import type { App } from '../app';
+import { window } from '../testing/fake-editor';
 import { askingEngines, jumpActions, mayJumpThrough } from './node-engines';
 import { openReal } from './real';
 
-const ask = vi.hoisted(() => vi.fn());
-vi.mock('vscode', () => ({ window: { showInformationMessage: ask } }));
+vi.mock('vscode', () => import('../testing/fake-editor'));
+const ask = vi.spyOn(window, 'showInformationMessage').mockResolvedValue(undefined);
 
 it('the editor asks once for each action, remembers only a yes for that manager, and lets the user take it back', async () => {
   const stored = new Map<string, unknown>();

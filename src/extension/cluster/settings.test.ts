@@ -1,16 +1,11 @@
 import { beforeEach, expect, it, vi } from 'vitest';
+import { editor, workspace } from '../testing/fake-editor';
 import { configFromSettings, needNewCluster, setting } from './settings';
 
-const values: Record<string, unknown> = {};
-const userValues: Record<string, unknown> = { aliases: { k: 'docker ps' }, saveCluster: false };
-const workspace = vi.hoisted(() => ({
-  isTrusted: true,
-  getConfiguration: () => ({
-    get: (name: string) => values[name],
-    inspect: (name: string) => ({ globalValue: userValues[name] }),
-  }),
-}));
-vi.mock('vscode', () => ({ workspace }));
+vi.mock('vscode', () => import('../testing/fake-editor'));
+
+const values = editor.settings;
+editor.userSettings = { aliases: { k: 'docker ps' }, saveCluster: false };
 beforeEach(() => {
   workspace.isTrusted = true;
   for (const name of Object.keys(values)) delete values[name];

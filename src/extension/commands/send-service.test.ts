@@ -7,17 +7,10 @@ import { ClusterState } from '../../views/model/cluster-state';
 import { applyForm } from '../../views/model/forms/service-settings';
 import { emptyService } from '../../views/model/forms/spec';
 import type { App } from '../app';
+import { window } from '../testing/fake-editor';
 import { sendService } from './send-service';
 
-const ask = vi.hoisted(() => vi.fn());
-vi.mock('vscode', () => ({
-  l10n: {},
-  workspace: { getConfiguration: () => ({ get() {}, inspect() {} }) },
-  window: {
-    showWarningMessage: (text: string, ...rest: unknown[]) =>
-      text.startsWith('Send your login') ? ask() : rest.at(-1),
-  },
-}));
+vi.mock('vscode', () => import('../testing/fake-editor'));
 vi.mock('../thread/trials', () => ({ trials: { prepare() {}, run: () => Promise.reject(new Error('no copy')) } }));
 vi.mock('../ui/notify', () => ({
   notifyProgress: (_: unknown, work: (...args: unknown[]) => unknown) => work({}, new AbortController().signal),
@@ -25,6 +18,11 @@ vi.mock('../ui/notify', () => ({
 vi.mock('../../client/node/user-logins', () => ({
   userLogins: () => async () => ({ registry: 'docker.io', auth: 'e30=' }),
 }));
+
+const ask = vi.fn();
+vi.spyOn(window, 'showWarningMessage').mockImplementation(async (text, ...rest) =>
+  text.startsWith('Send your login') ? ask() : rest.at(-1),
+);
 
 const simulation = await openSimulation({ host: nodeTimers, paused: true });
 afterAll(() => simulation.close());

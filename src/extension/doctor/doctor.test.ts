@@ -12,7 +12,7 @@ import { drawDiagnosis } from './page';
 import { splitAtPlaces } from './places';
 import { ReportWatch } from './report-watch';
 
-vi.mock('vscode', () => ({}));
+vi.mock('vscode', () => import('../testing/fake-editor'));
 
 async function open(services: Services) {
   const { trial, deploy } = await openSwarm();

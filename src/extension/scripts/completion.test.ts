@@ -5,67 +5,17 @@ import type { OpenSimulation } from '../../client/simulation';
 import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { App } from '../app';
+import { languages, Position, Range } from '../testing/fake-editor';
+import { registerScriptHelp } from './completion';
 
-interface Item {
-  readonly label: string;
-  readonly detail?: string;
-  readonly range: { readonly start: Position; readonly end: Position };
-}
-class Position {
-  constructor(
-    readonly line: number,
-    readonly character: number,
-  ) {}
-  translate = (lines: number, characters: number) => new Position(this.line + lines, this.character + characters);
-}
-class Range {
-  constructor(
-    readonly start: Position,
-    readonly end: Position,
-  ) {}
-}
+vi.mock('vscode', () => import('../testing/fake-editor'));
 
-const editor = vi.hoisted(() => ({
-  completion: undefined as unknown as { provideCompletionItems(...call: readonly unknown[]): Promise<Item[]> },
-  hover: undefined as unknown as {
-    provideHover(
-      document: object,
-      position: object,
-    ): Promise<{ readonly text: { readonly value: string } } | undefined>;
-  },
-}));
-
-vi.mock('vscode', () => ({
-  Position,
-  Range,
-  CompletionItem: class {
-    constructor(readonly label: string) {}
-  },
-  CompletionItemKind: {},
-  Hover: class {
-    constructor(readonly text: object) {}
-  },
-  MarkdownString: class {
-    constructor(public value = '') {}
-    appendText(text: string) {
-      this.value += text;
-      return this;
-    }
-    appendCodeblock(text: string) {
-      return this.appendText(`${text}\n`);
-    }
-  },
-  languages: {
-    registerCompletionItemProvider: (_: object, provider: typeof editor.completion) => {
-      editor.completion = provider;
-    },
-    registerHoverProvider: (_: object, provider: typeof editor.hover) => {
-      editor.hover = provider;
-    },
-  },
-}));
-
-const { registerScriptHelp } = await import('./completion');
+let completion: { provideCompletionItems(...call: unknown[]): Promise<{ label: string; range: Range }[]> };
+let hovers: { provideHover(...call: unknown[]): Promise<{ contents: { value: string } } | undefined> };
+Object.assign(languages, {
+  registerCompletionItemProvider: (_: object, provider: typeof completion) => (completion = provider),
+  registerHoverProvider: (_: object, provider: typeof hovers) => (hovers = provider),
+});
 
 /** Returns a script document and the position that `|` marks in it. */
 function script(marked: string) {
@@ -87,11 +37,11 @@ function script(marked: string) {
 }
 async function offered(marked: string) {
   const { document, position } = script(marked);
-  return editor.completion.provideCompletionItems(document, position, undefined, {});
+  return completion.provideCompletionItems(document, position, undefined, {});
 }
 async function hover(marked: string) {
   const { document, position } = script(marked);
-  return (await editor.hover.provideHover(document, position))?.text.value;
+  return (await hovers.provideHover(document, position))?.contents.value;
 }
 
 let simulation: OpenSimulation;

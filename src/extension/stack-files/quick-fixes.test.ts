@@ -7,21 +7,7 @@ import type { StackDiagnostics } from './diagnostics';
 import { StackQuickFixes } from './quick-fixes';
 import type { UnderlinedProblem } from './underlines';
 
-vi.mock('vscode', async () => {
-  const fake = await import('../testing/fake-editor');
-  return {
-    ...fake,
-    workspace: { ...fake.workspace, getWorkspaceFolder() {} },
-    CodeActionKind: { SourceFixAll: { append() {} } },
-    CodeAction: class {
-      constructor(readonly title: string) {}
-    },
-    Range: class {},
-    WorkspaceEdit: class {
-      replace() {}
-    },
-  };
-});
+vi.mock('vscode', () => import('../testing/fake-editor'));
 vi.mock('../thread/trials', () => ({ trials: { run: async () => [restoreTo('from Git')] } }));
 
 const file = '0.yml';

@@ -1,59 +1,20 @@
-import { posix } from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';
-import type { Memento } from 'vscode';
+import * as vscode from 'vscode';
 import type { App } from '../app';
 import type { StackDocuments } from '../stack-files/documents';
+import { StackNames } from '../stack-files/stack-names';
+import { realSwarmIdentity, StackVariables, simulationIdentity } from '../stack-files/variables';
+import { editor, window } from '../testing/fake-editor';
+import { chooseStack } from './choose-stack';
+import { chooseVariables } from './choose-variables';
 
-const editor = vi.hoisted(() => ({ files: new Map<string, string>(), offered: [] as string[] }));
+vi.mock('vscode', () => import('../testing/fake-editor'));
 
-/** In this editor, the user always presses Enter. */
-vi.mock('vscode', () => {
-  const uri = (path: string) => ({ scheme: 'file', path, fsPath: path, toString: () => `file://${path}` });
-  const readFile = async ({ path }: { path: string }) =>
-    Buffer.from(editor.files.get(path) ?? (await Promise.reject(new Error('none'))));
-  return {
-    Uri: {
-      file: uri,
-      parse: (text: string) => uri(text.replace('file://', '')),
-      joinPath: (base: { path: string }, ...parts: string[]) => uri(posix.join(base.path, ...parts)),
-    },
-    FileType: { File: 1, Directory: 2 },
-    RelativePattern: class {},
-    EventEmitter: class {
-      fire() {}
-    },
-    window: {
-      visibleTextEditors: [],
-      showInputBox: async ({ value }: { value: string }) => value,
-      showQuickPick: async (items: { label: string }[]) => {
-        editor.offered = items.map(({ label }) => label);
-        return items[0];
-      },
-    },
-    workspace: {
-      textDocuments: [],
-      asRelativePath: String,
-      onDidChangeTextDocument() {},
-      onDidCloseTextDocument() {},
-      createFileSystemWatcher: () => ({ onDidCreate() {}, onDidChange() {}, onDidDelete() {} }),
-      findFiles: async (pattern: string) =>
-        [...editor.files.keys()]
-          .filter((path) => path.includes('swarmscope') === pattern.includes('swarmscope'))
-          .map(uri),
-      fs: {
-        readFile,
-        readDirectory: async () => [],
-        stat: async (file: { path: string }) => ({ type: 1, size: (await readFile(file)).length }),
-      },
-    },
-  };
+// The user always presses Enter.
+vi.spyOn(window, 'showQuickPick').mockImplementation(async (items) => {
+  editor.offered = items;
+  return items[0];
 });
-
-const vscode = await import('vscode');
-const { chooseStack } = await import('./choose-stack');
-const { chooseVariables } = await import('./choose-variables');
-const { StackNames } = await import('../stack-files/stack-names');
-const { StackVariables, realSwarmIdentity, simulationIdentity } = await import('../stack-files/variables');
 
 const production = realSwarmIdentity('production');
 const practice = vscode.Uri.file('/shop/stack.yml');
@@ -61,7 +22,7 @@ const stored = new Map<string, unknown>();
 const state = { get: (key: string, or?: unknown) => stored.get(key) ?? or, update: stored.set.bind(stored) };
 let swarm = production;
 
-const names = new StackNames(state as unknown as Memento, () => swarm);
+const names = new StackNames(state as unknown as vscode.Memento, () => swarm);
 const Labels = { 'com.docker.stack.namespace': 'shop', 'com.docker.stack.image': 'nginx:1.27' };
 const documents = {
   names,
@@ -86,7 +47,7 @@ beforeEach(() => {
 it('a file that ran in the simulation is only a suggestion for a real swarm', async () => {
   await names.remember(practice, 'shop', simulationIdentity);
   expect((await choose({ stack: 'shop' })).paths).toEqual(['/shop/ops/prod.yml']);
-  expect(editor.offered).toContain('stack.yml');
+  expect(editor.offered.map(({ label }) => label)).toContain('stack.yml');
   await expect(choose({ stack: 'shop', isProgram: true })).rejects.toThrow('"file" is missing');
 
   swarm = simulationIdentity;

@@ -1,5 +1,5 @@
-import { posix } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import * as vscode from 'vscode';
 import { EngineClient } from '../../client/engine-client';
 import type { OpenSimulation } from '../../client/simulation';
 import { openSimulation } from '../../client/simulation';
@@ -7,47 +7,12 @@ import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { ClusterModel } from '../../views/model/cluster-model';
 import type { App } from '../app';
-
-const disk = vi.hoisted(() => ({ files: new Map<string, string>(), watchers: new Set<(uri: unknown) => void>() }));
+import { StackVariables, simulationIdentity as swarm } from '../stack-files/variables';
+import { editor, fileChanges, Uri } from '../testing/fake-editor';
+import { PlanInputs } from './plan-inputs';
 
 vi.mock('../ui/each-second', () => ({ eachSecond: (run: () => void) => run }));
-vi.mock('vscode', () => {
-  const uri = (path: string) => ({ scheme: 'file', path, fsPath: path, toString: () => `file://${path}` });
-  const subscription = () => ({ dispose() {} });
-  return {
-    Uri: {
-      file: uri,
-      parse: (text: string) => uri(text.replace('file://', '')),
-      joinPath: (base: { path: string }, ...parts: string[]) => uri(posix.join(base.path, ...parts)),
-    },
-    RelativePattern: class {},
-    EventEmitter: class {
-      readonly listeners = new Set<() => void>();
-      event = (listener: () => void) => this.listeners.add(listener) && subscription();
-      fire() {
-        for (const listener of this.listeners) listener();
-      }
-    },
-    workspace: {
-      textDocuments: [],
-      asRelativePath: String,
-      onDidChangeTextDocument: subscription,
-      onDidCloseTextDocument: subscription,
-      createFileSystemWatcher: () => {
-        const on = (listener: (uri: unknown) => void) => disk.watchers.add(listener);
-        return { onDidCreate() {}, onDidChange: on, onDidDelete() {}, ...subscription() };
-      },
-      fs: {
-        readFile: async ({ path }: { path: string }) =>
-          disk.files.has(path) ? Buffer.from(disk.files.get(path)!) : Promise.reject(new Error('none')),
-      },
-    },
-  };
-});
-
-const vscode = await import('vscode');
-const { PlanInputs } = await import('./plan-inputs');
-const { StackVariables, simulationIdentity: swarm } = await import('../stack-files/variables');
+vi.mock('vscode', () => import('../testing/fake-editor'));
 
 let simulation: OpenSimulation;
 let client: EngineClient;
@@ -64,8 +29,8 @@ afterAll(() => {
 });
 
 function write(name: string, text: string): void {
-  disk.files.set(name, text);
-  for (const watcher of disk.watchers) watcher(vscode.Uri.file(name));
+  editor.files.set(name, text);
+  fileChanges.fire(Uri.file(name));
 }
 
 /** Reads a plan's inputs, and returns a function that waits until exactly these changes are reported. */

@@ -18,7 +18,13 @@ interface Item {
 type Handler = (...values: unknown[]) => unknown;
 
 export const editor = {
+  /** The values of the settings, and those of them that the user's own settings have. */
   settings: {} as Record<string, unknown>,
+  userSettings: {} as Record<string, unknown>,
+  /** Texts by path. They hide the files on the disk. */
+  files: new Map<string, string>(),
+  /** The last list that the extension has made for itself. */
+  list: undefined as unknown as QuickPick,
   handlers: new Map<string, Handler>(),
   /** The notifications in the bell, oldest first. */
   notices: [] as Notice[],
@@ -63,27 +69,94 @@ export class EventEmitter<T> {
 }
 
 export class Uri {
-  readonly scheme = 'file';
   readonly path: string;
 
-  constructor(readonly fsPath: string) {
+  constructor(
+    readonly fsPath: string,
+    readonly scheme = 'file',
+  ) {
     this.path = fsPath;
   }
 
   static file = (file: string) => new Uri(file);
-  static parse = (text: string) => new Uri(text);
+  static from = (parts: { scheme: string; path: string }) => new Uri(parts.path, parts.scheme);
+  static parse = (text: string) => new Uri(text.replace('file://', ''));
   static joinPath = ({ fsPath }: Uri, ...parts: string[]) => new Uri(path.join(fsPath, ...parts));
 
   toString(): string {
-    return this.fsPath;
+    return `${this.scheme}://${this.fsPath}`;
   }
+}
+
+export class Position {
+  constructor(
+    readonly line: number,
+    readonly character: number,
+  ) {}
+
+  translate = (lines: number, characters: number) => new Position(this.line + lines, this.character + characters);
+}
+
+export class Range {
+  constructor(
+    readonly start: Position,
+    readonly end: Position,
+  ) {}
+}
+
+export class MarkdownString {
+  constructor(public value = '') {}
+
+  appendText = (text: string) => Object.assign(this, { value: this.value + text });
+  appendCodeblock = (text: string) => this.appendText(`${text}\n`);
+}
+
+/** Returns a class that keeps its first argument under a name. */
+const keeping = (name: string) =>
+  class {
+    constructor(value: unknown) {
+      Object.assign(this, { [name]: value });
+    }
+  };
+
+export const CodeAction = keeping('title');
+export const CompletionItem = keeping('label');
+export const Hover = keeping('contents');
+export const TabInputText = keeping('uri');
+
+export class WorkspaceEdit {
+  replace(): void {}
+}
+
+/** A list that the extension fills. The test plays the user with `user`. */
+class QuickPick {
+  value = '';
+  prompt = '';
+  items: readonly Item[] = [];
+  activeItems: readonly Item[] = [];
+  selectedItems: readonly Item[] = [];
+  state: 'hidden' | 'shown' | 'disposed' = 'hidden';
+  readonly user: Partial<Record<'highlight' | 'type' | 'accept' | 'press' | 'pressInRow' | 'hide', Handler>> = {};
+
+  #on = (action: keyof QuickPick['user']) => (listener: Handler) => {
+    this.user[action] = listener;
+    return nothing();
+  };
+  onDidChangeActive = this.#on('highlight');
+  onDidChangeValue = this.#on('type');
+  onDidAccept = this.#on('accept');
+  onDidTriggerButton = this.#on('press');
+  onDidTriggerItemButton = this.#on('pressInRow');
+  onDidHide = this.#on('hide');
+  show = () => (this.state = 'shown');
+  dispose = () => (this.state = 'disposed');
 }
 
 class Plain {}
 
 export {
-  Plain as MarkdownString,
   Plain as NotebookRange,
+  Plain as RelativePattern,
   Plain as TabInputNotebook,
   Plain as TabInputWebview,
   Plain as ThemeColor,
@@ -110,6 +183,13 @@ export class NotebookCellOutput {
 
 export const NotebookCellOutputItem = { stdout: (text: string) => text, text: (text: string) => text };
 export const NotebookCellKind = { Markup: 1, Code: 2 };
+export const CodeActionKind = { SourceFixAll: { append() {} } };
+export const FileSystemError = {
+  FileNotFound: (text: string) => Object.assign(new Error(text), { code: 'FileNotFound' }),
+};
+export const FileType = { File: 1, Directory: 2, SymbolicLink: 64 };
+export const CompletionItemKind = {};
+export const ConfigurationTarget = {};
 export const NotebookControllerAffinity = {};
 export const ProgressLocation = {};
 export const QuickPickItemKind = {};
@@ -117,11 +197,17 @@ export const StatusBarAlignment = {};
 export const TreeItemCollapsibleState = {};
 export const ViewColumn = {};
 export const env = { language: 'en' };
-export const languages = { registerInlayHintsProvider: () => nothing() };
+export const l10n = {};
 export const extensions = { getExtension() {} };
 
 const nothing = () => new Disposable(() => {});
 const cancellation = { isCancellationRequested: false, onCancellationRequested: nothing };
+
+export const languages = {
+  registerCompletionItemProvider: nothing,
+  registerHoverProvider: nothing,
+  registerInlayHintsProvider: nothing,
+};
 
 export const commands = {
   registerCommand(id: string, run: Handler) {
@@ -170,6 +256,9 @@ export const window = {
     editor.offered = items;
     return wanted === undefined ? undefined : items.find(({ label }) => label.includes(wanted));
   },
+  createQuickPick: () => (editor.list = new QuickPick()),
+  showInputBox: async ({ value }: vscode.InputBoxOptions) => value,
+  showTextDocument: async () => {},
   withProgress: (_: unknown, work: Handler) => work({ report() {} }, cancellation),
   createOutputChannel: () => ({ info() {}, warn() {}, error() {}, dispose() {} }),
   createTreeView: () => ({
@@ -189,7 +278,7 @@ export const window = {
   registerWebviewPanelSerializer: nothing,
   onDidChangeWindowState: nothing,
   onDidChangeVisibleTextEditors: nothing,
-  tabGroups: { all: [], onDidChangeTabs: nothing },
+  tabGroups: { all: [], onDidChangeTabs: nothing, close() {} },
 };
 
 let serializer: vscode.NotebookSerializer | undefined;
@@ -209,6 +298,34 @@ async function openNotebookDocument(uri: Uri) {
   return notebook;
 }
 
+const typeOf = (entry: { isDirectory(): boolean }) => (entry.isDirectory() ? FileType.Directory : FileType.File);
+const throwNotFound = (error: Error) => Promise.reject(FileSystemError.FileNotFound(error.message));
+
+const fileSystem = {
+  async readFile({ fsPath }: Uri) {
+    const text = editor.files.get(fsPath);
+    return text === undefined ? fs.readFile(fsPath).catch(throwNotFound) : Buffer.from(text);
+  },
+  async stat({ fsPath }: Uri) {
+    const text = editor.files.get(fsPath);
+    if (text !== undefined) return { type: FileType.File, size: text.length };
+
+    const found = await fs.stat(fsPath).catch(throwNotFound);
+    return { type: typeOf(found), size: found.size };
+  },
+  async readDirectory({ fsPath }: Uri) {
+    const files = [...editor.files.keys()].filter((file) => path.dirname(file) === fsPath);
+    if (files.length > 0) return files.map((file) => [path.basename(file), FileType.File]);
+
+    const entries = await fs.readdir(fsPath, { withFileTypes: true });
+    return entries.map((entry) => [entry.name, typeOf(entry)]);
+  },
+  copy: (from: Uri, to: Uri) => fs.cp(from.fsPath, to.fsPath),
+};
+
+/** Every watcher of files hears these events. */
+export const fileChanges = new EventEmitter<Uri>();
+
 export const workspace = {
   isTrusted: true,
   workspaceFolders: [],
@@ -216,19 +333,34 @@ export const workspace = {
   get notebookDocuments() {
     return editor.notebooks;
   },
-  fs: {
-    readFile: ({ fsPath }: Uri) => fs.readFile(fsPath),
-    readDirectory: async ({ fsPath }: Uri) => (await fs.readdir(fsPath)).map((name) => [name]),
-    copy: (from: Uri, to: Uri) => fs.cp(from.fsPath, to.fsPath),
-  },
-  getConfiguration: () => ({ get: (name: string) => editor.settings[name], inspect() {} }),
+  fs: fileSystem,
+  findFiles: async (pattern: string) =>
+    [...editor.files.keys()].filter((file) => path.matchesGlob(file, pattern)).map(Uri.file),
+  createFileSystemWatcher: () => ({
+    onDidCreate: nothing,
+    onDidChange: fileChanges.event,
+    onDidDelete: nothing,
+    dispose() {},
+  }),
+  asRelativePath: (file: Uri | string) => path.basename(String(file)),
+  getWorkspaceFolder() {},
+  getConfiguration: () => ({
+    get: (name: string) => editor.settings[name],
+    inspect: (name: string) => ({ globalValue: editor.userSettings[name] }),
+    async update(name: string, value: unknown) {
+      editor.settings[name] = value;
+      editor.userSettings[name] = value;
+    },
+  }),
   openNotebookDocument,
   registerNotebookSerializer(_: string, given: vscode.NotebookSerializer) {
     serializer = given;
     return nothing();
   },
   registerTextDocumentContentProvider: nothing,
+  registerFileSystemProvider: nothing,
   onDidChangeConfiguration: nothing,
+  onDidChangeTextDocument: nothing,
   onDidCloseTextDocument: nothing,
   onDidOpenNotebookDocument: nothing,
   onDidChangeNotebookDocument: nothing,

@@ -1,19 +1,17 @@
 import { expect, it, vi } from 'vitest';
+import { editor, window } from '../testing/fake-editor';
 import { notify, notifyProgress } from './notify';
 
-const screen = vi.hoisted(() => ({ toasts: [] as string[], cancel: () => {} }));
-vi.mock('vscode', () => {
-  const show = (text: string) => new Promise(() => screen.toasts.push(text));
-  const withProgress = async ({ title }: { title: string }, work: (progress: object, token: object) => unknown) => {
-    screen.toasts.push(title);
-    await work({ report() {} }, { onCancellationRequested: (cancel: () => void) => (screen.cancel = cancel) });
-    screen.toasts = screen.toasts.filter((text) => text !== title);
-  };
-  return {
-    ProgressLocation: {},
-    window: { showInformationMessage: show, showWarningMessage: show, withProgress },
-    commands: { executeCommand: async () => (screen.toasts = []) },
-  };
+vi.mock('vscode', () => import('../testing/fake-editor'));
+
+const screen = { toasts: [] as string[], cancel: () => {} };
+editor.onNotice = ({ text }) => screen.toasts.push(text);
+editor.handlers.set('notifications.hideToasts', () => (screen.toasts = []));
+vi.spyOn(window, 'withProgress').mockImplementation(async (options, work) => {
+  const { title } = options as { title: string };
+  screen.toasts.push(title);
+  await work({ report() {} }, { onCancellationRequested: (cancel: () => void) => (screen.cancel = cancel) });
+  screen.toasts = screen.toasts.filter((text) => text !== title);
 });
 
 it('a notification appears at once and replaces the last one, unless that is a warning which the user still reads', async () => {

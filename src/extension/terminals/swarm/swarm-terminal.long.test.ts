@@ -1,4 +1,4 @@
-// Tests typing into the Swarm terminal, with a minimal mock of the editor.
+// Tests typing into the Swarm terminal.
 
 import fs from 'node:fs';
 import os from 'node:os';
@@ -13,32 +13,11 @@ import type { EditedFile } from '../../../terminal/shell/machine';
 import type { ClientOptions } from '../../../views/session';
 import { dailyAliases } from '../../aliases/daily';
 import type { App } from '../../app';
+import { editor, workspace } from '../../testing/fake-editor';
 
-const editor = vi.hoisted(() => ({
-  writeFiles: undefined as boolean | undefined,
-  edit: async (_: EditedFile) => {},
-  workspace: {
-    isTrusted: true,
-    workspaceFolders: [] as object[],
-    getConfiguration: () => ({
-      get: (name: string) => (name === 'writeFiles' ? editor.writeFiles : undefined),
-      inspect: () => undefined,
-    }),
-  },
-}));
-
-vi.mock('vscode', () => ({
-  workspace: editor.workspace,
-  EventEmitter: class<Value> {
-    readonly #listeners: ((value: Value) => void)[] = [];
-    event = (listener: (value: Value) => void) => this.#listeners.push(listener);
-    fire = (value: Value) => {
-      for (const listener of this.#listeners) listener(value);
-    };
-  },
-}));
-
-vi.mock('./edited-files', () => ({ editInTab: (file: EditedFile) => editor.edit(file) }));
+vi.mock('vscode', () => import('../../testing/fake-editor'));
+const user = vi.hoisted(() => ({ edit: async (_: EditedFile) => {} }));
+vi.mock('./edited-files', () => ({ editInTab: (file: EditedFile) => user.edit(file) }));
 
 const { SwarmTerminal } = await import('./swarm-terminal');
 // The shell takes long to compile. Here, that time counts against no test's limit.
@@ -180,15 +159,15 @@ it("a container on the first machine can read a bind-mounted file of the user's 
 
 it('containers can write to the workspace only if it is trusted and writeFiles is on', async () => {
   const folder = fs.mkdtempSync(`${os.tmpdir()}/mount-`);
-  editor.workspace.workspaceFolders = [{ uri: { scheme: 'file', fsPath: folder } }];
+  Object.assign(workspace, { workspaceFolders: [{ uri: { scheme: 'file', fsPath: folder } }] });
   const touch = (name: string) => terminal.run(`docker run --rm -v ${folder}:/d alpine touch /d/${name}`);
   await touch('by-default');
-  editor.writeFiles = true;
+  editor.settings.writeFiles = true;
   await touch('allowed');
-  editor.workspace.isTrusted = false;
+  workspace.isTrusted = false;
   await touch('untrusted');
-  editor.workspace.isTrusted = true;
-  editor.writeFiles = false;
+  workspace.isTrusted = true;
+  editor.settings.writeFiles = false;
   await touch('off-again');
   expect(fs.readdirSync(folder)).toEqual(['allowed']);
   fs.rmSync(folder, { recursive: true });
@@ -376,7 +355,7 @@ it('files written in an SSH session are saved on the machine after each command,
 });
 
 it("nano, vi and crontab -e save files on their shell's machine, with Unix line endings", async () => {
-  editor.edit = (file) => file.save(Buffer.concat([file.content, Buffer.from(`# a\r\n# ${file.path}`)]));
+  user.edit = (file) => file.save(Buffer.concat([file.content, Buffer.from(`# a\r\n# ${file.path}`)]));
   await terminal.run("echo first > /srv/f; sudo nano /srv/f; ssh -t swarm-2 'cd /srv; vi +3 new'; crontab -e");
   expect(await output('cat /srv/f; ssh swarm-2 cat /srv/new; crontab -l | wc -l; crontab -r')).toBe(
     'first # a # /srv/f # a # /srv/new 2',
