@@ -4,21 +4,21 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { makeRepository } from '../src/client/node/git/testing/repository';
+import { folderWith } from './testing/folder';
 
 const action = parse(fs.readFileSync('action.yml', 'utf8'));
 const step: string = action.runs.steps.at(-1).run;
 const defaults = { COMMAND: action.inputs.command.default, SARIF: action.inputs.sarif.default };
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'action-'));
+const folder = folderWith({});
 const program =
   '#!/bin/sh\ntest -z "$SILENT" || exit 2\nfor word; do echo "$word"; done\nfor last; do :; done\ntest "$last" = -- -o -e "$last" || exit 2\nexit $STATUS\n';
 for (const name of ['bin/swarmscope', 'deploy/a.yml', 'deploy/x/y/b c.yml', 'deploy/[d].yaml']) {
   fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
   fs.writeFileSync(path.join(folder, name), program, { mode: 0o755 });
 }
-afterAll(() => fs.rmSync(folder, { recursive: true }));
 
 function run(given: Record<string, string>, cwd = folder) {
   const runner = { PATH: process.env.PATH, NODE_BIN: path.join(folder, 'bin'), GITHUB_STEP_SUMMARY: os.devNull };

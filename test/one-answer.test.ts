@@ -19,7 +19,7 @@ import { plan } from '../src/program/plan';
 import { projectDisk } from '../src/program/project';
 import { stackFiles } from '../src/program/stack-files';
 import { test } from '../src/program/test';
-import { folderWith, run } from '../src/program/testing/run';
+import { run } from '../src/program/testing/run';
 import { servedSwarm } from '../src/program/testing/served-swarm';
 import { nodeTimers } from '../src/simulation/engine/listeners/host-timers';
 import type { ClusterView } from '../src/stack/checks';
@@ -34,6 +34,7 @@ import { isBrokenConnection } from '../src/trials/plan/connection-problem';
 import { listedIn, planOf } from '../src/trials/plan/verdict';
 import { planData } from '../src/trials/report/plan-json';
 import { withLists } from '../src/trials/report/testing/planned';
+import { folderWith } from './testing/folder';
 
 const project = {
   '.git/HEAD': '',

@@ -7,8 +7,10 @@ import path from 'node:path';
 for (const name of Object.keys(process.env))
   if (/^(?:DOCKER|COMPOSE|BUILDKIT|BUILDX)_/.test(name)) delete process.env[name];
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'swarmscope-state-'));
-process.env.XDG_STATE_HOME = folder;
+// The name is short, because the paths of sockets have a limit.
+const folder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'tests-')));
+process.env.TEST_FOLDER = folder;
+process.env.XDG_STATE_HOME = path.join(folder, 'state');
 // The current context in ~/.docker names an engine too.
 process.env.DOCKER_CONFIG = path.join(folder, 'docker');
 process.on('exit', () => fs.rmSync(folder, { recursive: true, force: true }));

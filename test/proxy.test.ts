@@ -1,10 +1,10 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { LabHttpResponse } from '../src/api';
 import { Lab } from '../src/simulation/engine/testing/lab';
+import { folderWith } from './testing/folder';
 
 const hasHaproxy = spawnSync('haproxy', ['-v']).status === 0;
 const publish = (...ports: number[]) => ({
@@ -157,7 +157,7 @@ describe('TALK-17: docker-flow-proxy', () => {
       expect((await http(lab, `http://swarm-1:8080${more}`)).status).toBe(200);
       const { body } = await http(lab, 'http://swarm-1:8080/v1/docker-flow-proxy/config');
       expect(body).toContain('acl domain_shop hdr(host) -i shop.example');
-      const file = path.join(mkdtempSync(path.join(tmpdir(), 'haproxy-')), 'haproxy.cfg');
+      const file = path.join(folderWith({}), 'haproxy.cfg');
       writeFileSync(file, body!);
       // Throws with haproxy's error message if the file is invalid.
       execFileSync('haproxy', ['-c', '-f', file], { encoding: 'utf8', stdio: 'pipe' });

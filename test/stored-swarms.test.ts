@@ -1,16 +1,15 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { LabTimeline } from '../src/api';
 import type { OpenSimulation } from '../src/client/simulation';
-import { openSimulation } from '../src/client/simulation';
 import { FileSink } from '../src/simulation/engine/listeners/file-sink';
-import { nodeTimers } from '../src/simulation/engine/listeners/host-timers';
 import { Lab } from '../src/simulation/engine/testing/lab';
 import { minute, parseTimestamp, timestamp } from '../src/simulation/runtime';
 import { look } from './fixtures/stored/look';
+import { folderWith } from './testing/folder';
+import { openSimulation } from './testing/simulation';
 
 /** Journals written by an earlier release, each with the state that this release showed after reopening it. */
 const samples = path.join(import.meta.dirname, 'fixtures/stored/format-1');
@@ -19,10 +18,9 @@ const names = fs.readdirSync(samples).flatMap((file) => /^(.*)\.journal$/.exec(f
 let folder: string;
 let file: string;
 beforeEach(() => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'stored-'));
+  folder = folderWith({});
   file = path.join(folder, 'journal');
 });
-afterEach(() => fs.rmSync(folder, { recursive: true }));
 
 /**
  * Drops task and container lines during an update. As on real managers, a new leader resumes the update immediately, so
@@ -31,7 +29,7 @@ afterEach(() => fs.rmSync(folder, { recursive: true }));
 const steady = (text: string) =>
   text.includes(' updating\n') ? text.replaceAll(/^ ?(?:task|container) .*\n/gm, '') : text;
 
-const open = () => openSimulation({ host: nodeTimers, paused: true, sink: new FileSink(file), reopen: true });
+const open = () => openSimulation({ paused: true, sink: new FileSink(file), reopen: true });
 
 function lookAt({ cluster, live }: OpenSimulation): Promise<string> {
   const machines = cluster.engines.map(({ name }) => name);
@@ -89,9 +87,8 @@ describe('a swarm stored by an earlier release', () => {
 
   it('an old journal that is opened only for viewing shows its requests in the timeline', async () => {
     const journal = fs.readFileSync(path.join(samples, 'session.journal'), 'utf8');
-    const shown = await openSimulation({ host: nodeTimers, paused: true, journal: journal.trimEnd().split('\n') });
+    const shown = await openSimulation({ paused: true, journal: journal.trimEnd().split('\n') });
     expect(await requestsSeen(shown)).toEqual(requestsOf(journal));
-    await shown.close();
   });
 });
 

@@ -21,13 +21,14 @@ import { breaks, isMilder } from '../src/problems/level';
 import { check } from '../src/program/check';
 import { plan } from '../src/program/plan';
 import { projectDisk } from '../src/program/project';
-import { folderWith, run } from '../src/program/testing/run';
+import { run } from '../src/program/testing/run';
 import { loadExamples } from '../src/rules/check/testing/all-examples';
 import { nodeTimers } from '../src/simulation/engine/listeners/host-timers';
 import { applyEdits } from '../src/stack/fixes/text-edits';
 import { openProject } from '../src/stack/project/open';
 import { analyse } from '../src/trials/analysis/analyse';
 import { listFileJudgements } from '../src/trials/judge/in-files';
+import { folderWith } from './testing/folder';
 
 type Files = Readonly<Record<string, string>>;
 

@@ -2,15 +2,14 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: a shell has variables of its own
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import * as fc from 'fast-check';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
 import { quoteIfNeeded } from '../formats/words';
 import { canExport, canPass } from './reserved-names';
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'shells-'));
-afterAll(() => fs.rmSync(folder, { recursive: true }));
+const folder = folderWith({});
 
 /** Each shell has the options that skip the user's settings, and the command that lists its own variables. */
 const shells = [

@@ -1,8 +1,8 @@
 // The gate never stops a change because of something that we made up.
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
 import { makeChange } from './testing/change';
 
 const stack = (image: string, volume: string, ...constraints: string[]) =>
@@ -30,8 +30,7 @@ it.each([
 
 it('reads mounted settings only in the repository', async () => {
   const broken = 'server { listen 80; location / { proxy_pass http://nowhere; } }\n';
-  const outside = fs.mkdtempSync(path.join(os.tmpdir(), 'node-'));
-  onTestFinished(() => fs.rmSync(outside, { recursive: true }));
+  const outside = folderWith({});
   fs.mkdirSync(path.join(outside, 'conf'));
   fs.writeFileSync(path.join(outside, 'conf/site.conf'), broken);
 

@@ -2,8 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
 import { convert } from './convert';
-import { folderWith, run } from './testing/run';
+import { run } from './testing/run';
 
 const record = 'fs.writeFileSync("seen", JSON.stringify({ env: process.env, args: process.argv.slice(1) }))';
 const node = (code: string) => [process.execPath, '-e', code, '--'];

@@ -1,11 +1,10 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
+import { openSimulation } from '../../test/testing/simulation';
 import type { ContainerSpec } from '../api';
 import { EngineClient } from '../client/engine-client';
-import { openSimulation } from '../client/simulation';
-import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { listenHttp } from '../simulation/engine/listeners/http-listener';
 import { doctor } from './doctor';
 import { exportCommand as runExport } from './export';
@@ -22,10 +21,10 @@ describe('swarmscope doctor', () => {
   let err: string;
 
   beforeEach(async () => {
-    folder = fs.mkdtempSync(path.join(os.tmpdir(), 'doctor-'));
+    folder = folderWith({});
     vi.spyOn(process, 'cwd').mockReturnValue(folder);
-    const simulation = await openSimulation({ host: nodeTimers, paused: true });
-    client = new EngineClient(simulation.transportFor('swarm-1'));
+    const simulation = await openSimulation({ paused: true });
+    client = simulation.client;
     [host, methods, answer, out, err] = [`unix://${folder}/s`, new Set(), undefined, '', ''];
     broken = undefined;
     const listener = await listenHttp({ kind: 'unix', path: `${folder}/s` }, async (request) => {
@@ -47,7 +46,6 @@ describe('swarmscope doctor', () => {
     return async () => {
       await listener.close();
       await simulation.close();
-      fs.rmSync(folder, { recursive: true });
     };
   });
   afterEach(() => void vi.restoreAllMocks());

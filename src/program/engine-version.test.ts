@@ -1,8 +1,9 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
 import { check } from './check';
 import { connections } from './connections/command';
-import { folderWith, run } from './testing/run';
+import { run } from './testing/run';
 
 it('--engine names the simulated version if it is another, and still judges old clients by the given one', async () => {
   const folder = folderWith({ 'stack.yml': 'services: {ui: {image: "portainer/portainer-ce:2.33.3"}}' });

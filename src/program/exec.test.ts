@@ -1,20 +1,17 @@
-import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
-import { EngineClient } from '../client/engine-client';
+import { folderWith } from '../../test/testing/folder';
+import { openSimulation } from '../../test/testing/simulation';
 import { writeContext } from '../client/node/docker-contexts';
-import { openSimulation } from '../client/simulation';
 import type { EngineResponse } from '../simulation/engine/http';
-import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { listenHttp } from '../simulation/engine/listeners/http-listener';
 import type { StandardStreams } from './exec';
 import { exec } from './exec';
 import { run } from './testing/run';
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'exec-'));
+const folder = folderWith({});
 const cleanUps: (() => Promise<unknown>)[] = [];
 /** Answers some requests in the engines' place. */
 let intercept: ((route: string) => EngineResponse | undefined) | undefined;
@@ -22,7 +19,7 @@ let intercept: ((route: string) => EngineResponse | undefined) | undefined;
 // Only the manager and swarm-2 have a context.
 beforeAll(async () => {
   vi.stubEnv('DOCKER_CONFIG', folder);
-  const simulation = await openSimulation({ host: nodeTimers, paused: true });
+  const simulation = await openSimulation({ paused: true });
   for (const [context, node] of Object.entries({ prod: 'swarm-1', 'swarm-2': 'swarm-2' })) {
     const socket = path.join(folder, node);
     const listener = await listenHttp(
@@ -34,7 +31,7 @@ beforeAll(async () => {
   }
   cleanUps.push(() => simulation.close());
 
-  const client = new EngineClient(simulation.transportFor('swarm-1'));
+  const { client } = simulation;
   const ContainerSpec = { Image: 'nginx', Env: ['PLACE={{.Task.Slot}} on {{.Node.Hostname}}'] };
   const onWorker = { ContainerSpec, Placement: { Constraints: ['node.hostname==swarm-2'] } };
   await client.services.create({ Name: 'web', TaskTemplate: onWorker, Mode: { Replicated: { Replicas: 11 } } });
@@ -49,7 +46,6 @@ afterEach(() => {
 afterAll(async () => {
   for (const cleanUp of cleanUps) await cleanUp();
   vi.unstubAllEnvs();
-  fs.rmSync(folder, { recursive: true });
 });
 
 async function execute(args: string[], { input = Buffer.alloc(0), terminals = [] as string[] } = {}) {

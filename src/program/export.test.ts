@@ -1,17 +1,16 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
 import { exportCommand } from './export';
 
 const Image = `redis:7@sha256:${'a'.repeat(64)}`;
 
 async function exportWith(...options: string[]) {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'export-'));
+  const folder = folderWith({});
   const said = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   onTestFinished(() => {
     said.mockRestore();
-    fs.rmSync(folder, { recursive: true });
   });
   const [cluster, file] = [path.join(folder, 'cluster.json'), path.join(folder, 'stack.yml')];
   const ContainerSpec = { Image, Env: ['A=Zx81kQp0'], Args: ['--requirepass', '(hidden)'] };

@@ -1,9 +1,10 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
 import { check } from './check';
 import { connections } from './connections/command';
 import { plan } from './plan';
-import { folderWith, run } from './testing/run';
+import { run } from './testing/run';
 
 it.each([
   ['check', check, 'json'],

@@ -1,6 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { EngineClient } from '../client/engine-client';
-import { openSimulation } from '../client/simulation';
+import { openSimulation } from '../../test/testing/simulation';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { runLabCommand } from './lab';
 
@@ -9,7 +8,7 @@ afterEach(() => vi.restoreAllMocks());
 it('DISC-79: lab injects network faults and explains them, even after the swarm is saved and reopened', async () => {
   const options = { host: nodeTimers, config: { nodes: 2 }, paused: true };
   const first = await openSimulation(options);
-  let client = new EngineClient(first.transportFor('swarm-1'));
+  let client = first.client;
   const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   const lab = async (line: string, isTerminal = false) => {
     write.mockClear();
@@ -44,7 +43,7 @@ it('DISC-79: lab injects network faults and explains them, even after the swarm 
     await lab(line);
 
   const second = await openSimulation({ ...options, journal: await client.lab.state() });
-  client = new EngineClient(second.transportFor('swarm-1'));
+  client = second.client;
   expect((await lab('dns client tasks.web')).match(/^Fix: .*/gm)).toEqual(
     ['4789/udp', 'ethtool', 'mtu=1300', 'restart the engine of swarm-1'].map((word) => expect.stringContaining(word)),
   );

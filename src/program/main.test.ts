@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { version } from '../../package.json';
 // Loads the command's code before the test starts to wait for it.
 import './check';
-import { folderWith } from './testing/run';
+import { folderWith } from '../../test/testing/folder';
 import { catchOutput } from './testing/testbed';
 
 const given = process.argv;

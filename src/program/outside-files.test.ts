@@ -1,9 +1,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
 import { check } from './check';
 import { connections, plan } from './simulations';
-import { folderWith, run } from './testing/run';
+import { run } from './testing/run';
 
 const notes = 'purple walrus diary\n';
 

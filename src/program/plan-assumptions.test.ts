@@ -1,7 +1,7 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { beforeAll, expect, it, vi } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
 import { plan } from './plan';
 import { sh } from './sh';
 import { catchOutput } from './testing/testbed';
@@ -27,10 +27,9 @@ volumes: {data: {external: true}}
 let folder: string;
 
 beforeAll(() => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'assumptions-'));
+  folder = folderWith({});
   fs.writeFileSync(path.join(folder, 'shop.yml'), stack);
 });
-afterAll(() => fs.rmSync(folder, { recursive: true }));
 
 it('running the commands that a plan lists as assumptions makes the stack run in the shell', async () => {
   let report = '';

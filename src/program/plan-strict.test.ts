@@ -1,19 +1,17 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
+import { openSimulation } from '../../test/testing/simulation';
 import { withoutCredentials } from '../formats/credentials';
-import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { loadStack } from '../stack/compose/load';
 import { deployStack } from '../stack/deploy/deploy';
 import { readCluster } from '../stack/snapshot/read-swarm';
-import { TrialCluster } from '../trials/copy/trial-cluster';
 import { plan } from './plan';
 import { catchOutput } from './testing/testbed';
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'plan-strict-'));
+const folder = folderWith({});
 afterEach(() => vi.restoreAllMocks());
-afterAll(() => fs.rmSync(folder, { recursive: true }));
 
 function write(name: string, contents: object | string): string {
   fs.writeFileSync(path.join(folder, name), typeof contents === 'string' ? contents : JSON.stringify(contents));
@@ -22,7 +20,7 @@ function write(name: string, contents: object | string): string {
 
 /** Deploys a stack, and returns a function that plans another one on a snapshot of that swarm. */
 async function running(stack: object, { hides = false } = {}) {
-  const trial = await TrialCluster.open({ host: nodeTimers, nodes: 2 });
+  const trial = await openSimulation({ paused: true, config: { nodes: 2 } });
   const { config } = loadStack({ files: [{ name: 'old.yml', text: JSON.stringify(stack) }], folder, env: {} });
   const host = { read: (file: string) => fs.promises.readFile(file), out() {}, err() {} };
   await deployStack(trial.client, config, { stack: 'shop' }, host);

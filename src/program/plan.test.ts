@@ -1,7 +1,7 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
 import { plan } from './plan';
 import { catchOutput } from './testing/testbed';
 
@@ -10,7 +10,7 @@ let out: string;
 let err: string;
 
 beforeEach(() => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'plan-'));
+  folder = folderWith({});
   [out, err] = ['', ''];
   catchOutput(
     (text) => {
@@ -23,7 +23,6 @@ beforeEach(() => {
 });
 afterEach(() => {
   vi.restoreAllMocks();
-  fs.rmSync(folder, { recursive: true });
 });
 
 function stack(text: string): string {

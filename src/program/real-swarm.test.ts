@@ -1,14 +1,13 @@
 import fs from 'node:fs';
 import net from 'node:net';
-import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
+import type { TestSimulation } from '../../test/testing/simulation';
+import { openSimulation } from '../../test/testing/simulation';
 import { EngineClient } from '../client/engine-client';
 import { ReadOnlyTransport } from '../client/read-only-transport';
-import type { OpenSimulation } from '../client/simulation';
-import { openSimulation } from '../client/simulation';
 import { hiddenValue } from '../formats/credentials';
-import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import type { HttpListener } from '../simulation/engine/listeners/http-listener';
 import { listenHttp } from '../simulation/engine/listeners/http-listener';
 import { chaos } from './chaos';
@@ -28,7 +27,7 @@ const pair = 'services: {web: {image: nginx, environment: {DB_PASSWORD: "x1", MO
 describe('commands that connect to a running swarm', () => {
   let folder: string;
   let host: string;
-  let simulation: OpenSimulation;
+  let simulation: TestSimulation;
   let listeners: HttpListener[];
   /** The requests that swarm-1's engine received. */
   let asked: string[];
@@ -37,8 +36,8 @@ describe('commands that connect to a running swarm', () => {
   let out: string;
 
   beforeEach(async () => {
-    folder = fs.mkdtempSync(path.join(os.tmpdir(), 'swarm-'));
-    simulation = await openSimulation({ host: nodeTimers, paused: true, config: { nodes: 2 } });
+    folder = folderWith({});
+    simulation = await openSimulation({ paused: true, config: { nodes: 2 } });
     const client = new EngineClient(simulation.transportFor('swarm-1'));
     const Labels = { 'com.docker.stack.namespace': 'shop' };
     await client.networks.create({ Name: 'shop_default', Driver: 'overlay', Labels });
@@ -76,8 +75,6 @@ describe('commands that connect to a running swarm', () => {
     vi.restoreAllMocks();
     vi.unstubAllEnvs();
     await Promise.all(listeners.map((listener) => listener.close()));
-    await simulation.close();
-    fs.rmSync(folder, { recursive: true });
   });
 
   const write = (name: string, text: string) => {

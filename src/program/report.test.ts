@@ -1,13 +1,14 @@
 // Tests the report's basis, its one problem for each cause, and its counts.
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
 import { plainPalette } from '../formats/palette';
 import { SourceDocument } from '../stack/yaml/source';
 import { excerptLines } from './check/excerpt';
 import { listOfCommands } from './options/help';
 import { Progress } from './plans/progress';
 import { connections, plan } from './simulations';
-import { folderWith, run } from './testing/run';
+import { run } from './testing/run';
 
 const proxy = (version: string) => `services:
   traefik:

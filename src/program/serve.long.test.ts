@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
 import { EngineClient } from '../client/engine-client';
 import { HttpTransport } from '../client/node/http-transport';
 import { writeTar } from '../simulation/unix/archive/tar';
@@ -19,7 +20,7 @@ describe('swarmscope serve', () => {
   let err: string;
   let stop: () => void;
   beforeEach(() => {
-    folder = fs.mkdtempSync(path.join(os.tmpdir(), 'serve-'));
+    folder = folderWith({});
     [out, err] = ['', ''];
     catchOutput(
       (text) => {
@@ -37,7 +38,6 @@ describe('swarmscope serve', () => {
   });
   afterEach(() => {
     vi.restoreAllMocks();
-    fs.rmSync(folder, { recursive: true });
   });
 
   it('serve locks its journal against a second serve, and releases the lock when it stops', async () => {

@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
 import { serve } from './serve';
 import { readServeOptions } from './serve-options';
 import { runScript } from './sh/testing/run';
-import { folderWith } from './testing/run';
 import { catchOutput } from './testing/testbed';
 
 it.each([

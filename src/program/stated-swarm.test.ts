@@ -2,11 +2,12 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
 import { check } from './check/command';
 import { readWaitTarget } from './doctor-project';
 import { plan } from './plan';
 import { sh } from './sh/command';
-import { folderWith, run } from './testing/run';
+import { run } from './testing/run';
 import { servedSwarm } from './testing/served-swarm';
 
 /** Serves one swarm under the contexts `live`, `qa` and `other`. */

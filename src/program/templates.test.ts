@@ -1,8 +1,8 @@
 // Checks and plans stack files that another tool fills in.
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
 import { check } from './check/command';
 import { plan } from './plan';
 import { catchOutput } from './testing/testbed';
@@ -14,10 +14,9 @@ describe.each([
   ['plan', plan],
 ])('%s', (_, command) => {
   async function run(files: Record<string, string>, argument = '') {
-    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'templates-'));
+    const folder = folderWith({});
     onTestFinished(() => {
       vi.restoreAllMocks();
-      fs.rmSync(folder, { recursive: true });
     });
     for (const [name, text] of Object.entries(files)) fs.writeFileSync(path.join(folder, name), text);
 

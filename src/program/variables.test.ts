@@ -1,8 +1,8 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: stack files write their variables so
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
 import { chaos } from './chaos';
 import { check } from './check';
 import { diff } from './diff';
@@ -10,7 +10,7 @@ import { plan } from './plan';
 import { test } from './test';
 import { catchOutput } from './testing/testbed';
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'variables-'));
+const folder = folderWith({});
 function write(name: string, text: string): string {
   fs.writeFileSync(path.join(folder, name), text);
   return path.join(folder, name);
@@ -28,7 +28,6 @@ beforeEach(() => {
   };
   catchOutput(note, note);
 });
-afterAll(() => fs.rmSync(folder, { recursive: true }));
 
 it.each([
   ['check', check, [stack], 0],

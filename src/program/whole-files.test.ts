@@ -4,9 +4,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { buildSync } from 'esbuild';
 import { describe, expect, it, vi } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
 import { writeWhole } from '../simulation/engine/listeners/write-whole';
 import { check, init } from './check';
-import { folderWith, run } from './testing/run';
+import { run } from './testing/run';
 
 /** Runs code that may import files of this folder, in a process whose files can't grow beyond 2 blocks. */
 function runOnFullDisk(cwd: string, contents: string, redirection = '') {

@@ -3,12 +3,12 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
+import { openSimulation } from '../../test/testing/simulation';
 import type { LabMountChange } from '../api';
-import { openSimulation } from '../client/simulation';
 import { disk } from '../client/user-files/node/disk';
 import { userFiles } from '../client/user-files/node/user-files';
 import type { SendRequest } from '../client/user-files/user-files';
-import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { momentHeader } from '../simulation/engine/past/moment';
 import { second } from '../simulation/runtime';
 import { runScript } from './sh/testing/run';
@@ -17,13 +17,12 @@ import { writeBackTo } from './write-files';
 let root: string;
 let project: string;
 beforeEach(() => {
-  root = fs.mkdtempSync(path.join(os.tmpdir(), 'write-'));
+  root = folderWith({});
   project = path.join(root, 'project');
   fs.mkdirSync(project);
 });
 afterEach(() => {
   vi.restoreAllMocks();
-  fs.rmSync(root, { recursive: true });
 });
 
 function give(files: Readonly<Record<string, string>>): void {
@@ -165,7 +164,7 @@ it('--write-files is refused in the shared temporary folder and together with --
 });
 
 it('--write-files writes nothing when the simulation is viewed in the past, rewound or reloaded', async () => {
-  const simulation = await openSimulation({ config: { nodes: 1 }, host: nodeTimers, paused: true });
+  const simulation = await openSimulation({ config: { nodes: 1 }, paused: true });
   const { live } = simulation;
   const ask: SendRequest = (method, path, body) => simulation.transportFor('swarm-1').request({ method, path, body });
   const writeBack = writeBackTo(project, { ask, machine: 'swarm-1', onlyWhenAsked: true, say: () => {} });

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
+import { openSimulation } from '../../test/testing/simulation';
 import type { ServiceSpec } from '../api';
-import { nodeTimers } from '../simulation/engine/listeners/host-timers';
-import { TrialCluster } from '../trials/copy/trial-cluster';
 import { causesOfError } from './codes';
 
 const codesOf = (text: string) => causesOfError(text).map(({ code }) => code);
@@ -13,7 +12,7 @@ const spec = (Name: string, more: Partial<ServiceSpec> = {}, task = {}): Service
 });
 
 it('knows the errors with which the engine refuses a service or a network', async () => {
-  const swarm = await TrialCluster.open({ host: nodeTimers, nodes: 1 });
+  const swarm = await openSimulation({ paused: true, config: { nodes: 1 } });
   const { services, networks } = swarm.client;
   const EndpointSpec = { Ports: [{ PublishedPort: 80, TargetPort: 80 }] };
   await networks.create({ Name: 'back', Driver: 'overlay' });
@@ -39,7 +38,6 @@ it('knows the errors with which the engine refuses a service or a network', asyn
     );
     expect(codesOf(error), error).toEqual([code]);
   }
-  await swarm.close();
 });
 
 it.each([

@@ -1,13 +1,12 @@
 import { expect, it } from 'vitest';
-import { openSimulation } from '../client/simulation';
-import { nodeTimers } from '../simulation/engine/listeners/host-timers';
+import { openSimulation } from '../../test/testing/simulation';
 import { runInThisThread } from './connections/testing/run-trial';
 import { statusText } from './model/status';
 import { Session } from './session';
 import { createViewContext } from './view-context';
 
 it('the views reconnect to the only manager after it is powered on again or unlocked', async () => {
-  const simulation = await openSimulation({ config: { nodes: 3, managers: 1 }, host: nodeTimers, speed: 100 });
+  const simulation = await openSimulation({ config: { nodes: 3, managers: 1 }, speed: 100 });
   const session = new Session(async () => ({
     nodeNames: () => simulation.cluster.engines.map(({ name }) => name),
     transportFor: (node = 'swarm-1') => simulation.transportFor(node),
@@ -33,5 +32,4 @@ it('the views reconnect to the only manager after it is powered on again or unlo
   await post('/swarm/unlock', key.body);
   await expect.poll(() => model.swarm).toBe('active');
   model.stop();
-  await simulation.close();
 });

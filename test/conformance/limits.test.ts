@@ -1,8 +1,8 @@
 // Tests the limits in docs/limits.md: input within a limit works with little memory, and input beyond it is refused.
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { afterEach, expect, it } from 'vitest';
+import { folderWith } from '../testing/folder';
 import { Served } from './serve';
 
 let served: Served;
@@ -86,7 +86,7 @@ it('check accepts a YAML file with up to 400,000 values, and refuses a larger on
 });
 
 it("a bind mount of the user's folder is refused above 5,000 entries or 16 MB", async () => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'mounted-'));
+  const folder = folderWith({});
   served = await Served.within(256, '--files', folder);
   const mount = () => docker('run', '--rm', '-v', `${folder}:/d`, 'alpine', 'sh', '-c', 'ls /d | wc -l');
   for (let number = 0; number < 4_999; number++) fs.writeFileSync(path.join(folder, String(number)), 'x');
@@ -96,7 +96,6 @@ it("a bind mount of the user's folder is refused above 5,000 entries or 16 MB", 
   for (const number of [1, 2]) fs.rmSync(path.join(folder, String(number)));
   fs.writeFileSync(path.join(folder, 'more'), Buffer.alloc(17_000_000));
   expect(await mount()).toContain('16 MB');
-  fs.rmSync(folder, { recursive: true });
 });
 
 it('a command in a container fails with "Argument list too long" above 20,000 arguments', async () => {

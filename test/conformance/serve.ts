@@ -1,9 +1,9 @@
 import type { ChildProcess } from 'node:child_process';
 import { execFile, spawn } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { build } from 'esbuild';
+import { folderWith } from '../testing/folder';
 
 /** A program's exit code and output. */
 export interface Outcome {
@@ -48,7 +48,7 @@ export class Served {
 
   /** Starts the server with a JavaScript heap limit of `megabytes`. */
   static async within(megabytes: number, ...options: string[]): Promise<Served> {
-    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'served-'));
+    const folder = folderWith({});
     const sockets = [1, 2, 3].map((number) => path.join(folder, `swarm-${number}.sock`));
     const program = await writeProgram(folder);
     const hosts = sockets.flatMap((socket) => ['--host', `unix://${socket}`]);
@@ -91,6 +91,5 @@ export class Served {
     const ended = new Promise((resolve) => this.process.once('exit', resolve));
     this.process.kill('SIGTERM');
     await ended;
-    fs.rmSync(this.folder, { recursive: true, force: true });
   }
 }

@@ -1,9 +1,9 @@
 import { execFile, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadStack, printConfig } from '../../src/stack';
+import { folderWith } from '../testing/folder';
 import type { Recorded, StackCase } from './stacks';
 import { envFile, environment, readRecordings, settled, stackCases, withoutFolders, writeRecordings } from './stacks';
 
@@ -28,7 +28,7 @@ function ours({ files }: StackCase): Recorded {
 }
 
 async function theirs({ files }: StackCase): Promise<Recorded> {
-  const above = fs.mkdtempSync(path.join(os.tmpdir(), 'stack-'));
+  const above = folderWith({});
   const cwd = path.join(above, 'folder');
   fs.mkdirSync(cwd);
   for (const [name, text] of Object.entries({ ...files, 'x.env': envFile }))

@@ -1,10 +1,10 @@
 import { execFile, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadStack, printConfig } from '../../src/stack';
+import { folderWith } from '../testing/folder';
 import { envFile, environment, settled, withoutFolders } from './stacks';
 
 /** Service keys, each with values in forms that merge differently across several files. */
@@ -100,7 +100,7 @@ const docker = (spawnSync('docker', ['--version'], { encoding: 'utf8' }).stdout 
 describe.skipIf(!docker)('docker stack config with several files (needs docker 28.2.2)', () => {
   // Set `SEED=2` or another number to try other random files.
   it('our stack config merges random stack files the same as the real docker CLI', async () => {
-    const above = fs.mkdtempSync(path.join(os.tmpdir(), 'stacks-'));
+    const above = folderWith({});
     const cwd = path.join(above, 'folder');
     fs.mkdirSync(cwd);
     fs.writeFileSync(path.join(cwd, 'x.env'), envFile);
@@ -123,6 +123,5 @@ describe.skipIf(!docker)('docker stack config with several files (needs docker 2
       numRuns: 30,
       seed: Number(process.env.SEED ?? 1),
     });
-    fs.rmSync(above, { recursive: true });
   });
 });

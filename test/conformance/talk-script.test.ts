@@ -1,7 +1,7 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { folderWith } from '../testing/folder';
 import { runShell, steady } from './shell/run';
 
 const talk = path.resolve(import.meta.dirname, '../../examples/talk/talk.sh');
@@ -39,7 +39,7 @@ it('TALK-4: docker run accepts --net as the old name of --network', async () => 
 
 it("the built-in shell ignores the user's current docker context, which may point to a real engine", async () => {
   const { HOME } = process.env;
-  const home = fs.mkdtempSync(path.join(os.tmpdir(), 'home-'));
+  const home = folderWith({});
   try {
     process.env.HOME = home;
     fs.mkdirSync(path.join(home, '.docker'));
@@ -47,6 +47,5 @@ it("the built-in shell ignores the user's current docker context, which may poin
     expect(await runShell(['-c', 'docker info --format "{{.Name}}"'], [])).toBe('swarm-1\nexit status 0\n');
   } finally {
     process.env.HOME = HOME;
-    fs.rmSync(home, { recursive: true });
   }
 });

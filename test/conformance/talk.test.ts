@@ -1,9 +1,9 @@
 import type { ChildProcess } from 'node:child_process';
 import { execFile, spawn } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { folderWith } from '../testing/folder';
 import { writeProgram } from './serve';
 
 /**
@@ -41,7 +41,7 @@ const part = docker ? describe : describe.skip;
 
 beforeAll(async () => {
   if (!docker) return;
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'talk-'));
+  folder = folderWith({});
   sockets = [1, 2, 3].map((number) => path.join(folder, `swarm-${number}.sock`));
   const program = await writeProgram(folder);
   const hosts = sockets.flatMap((socket) => ['--host', `unix://${socket}`]);
@@ -58,7 +58,6 @@ afterAll(async () => {
   server.kill('SIGTERM');
   expect(await ended).toBe(0);
   expect(sockets.some((socket) => fs.existsSync(socket))).toBe(false);
-  fs.rmSync(folder, { recursive: true, force: true });
 });
 
 part('the talk, typed into the real docker CLI (needs docker)', () => {

@@ -1,13 +1,12 @@
 import { MessageChannel } from 'node:worker_threads';
 import { afterEach, describe, expect, it } from 'vitest';
+import { openSimulation } from '../../../test/testing/simulation';
 import { LazyBytes, materializeBytes } from '../../formats/lazy-bytes';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { second } from '../../simulation/runtime';
 import { writeTar } from '../../simulation/unix/archive/tar';
 import { EngineClient } from '../engine-client';
 import type { HostedSimulation } from '../hosted-simulation';
 import { InProcessTransport } from '../in-process';
-import { openSimulation } from '../simulation';
 import type { FromSimulation } from './messages';
 import { RemoteSimulation } from './remote-simulation';
 import { SimulationServer } from './simulation-server';
@@ -19,7 +18,7 @@ afterEach(async () => {
 
 /** Opens a simulation behind a message channel, which copies all messages as it does between threads. */
 async function open() {
-  const direct = await openSimulation({ host: nodeTimers, paused: true });
+  const direct = await openSimulation({ paused: true });
   const { port1, port2 } = new MessageChannel();
   const opened = new Promise<Extract<FromSimulation, { kind: 'open' }>>((resolve) => port2.once('message', resolve));
   const server = new SimulationServer(port1, direct);
@@ -40,7 +39,7 @@ const web = (Replicas: number) => ({
 describe('a simulation in another thread', () => {
   it('a simulation in another thread returns the same short and long lists as one in this thread', async () => {
     const { direct, remote, client } = await open();
-    const here = new EngineClient(direct.transportFor('swarm-1'));
+    const here = direct.client;
     await client.services.create(web(450));
     await direct.live.pacer.advanceTo(direct.cluster.sim.now + 60 * second);
     for (const ask of [

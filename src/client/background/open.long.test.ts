@@ -1,8 +1,8 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import esbuild from 'esbuild';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { EngineClient } from '../engine-client';
 import type { HostedSimulation } from '../hosted-simulation';
 import { InProcessTransport } from '../in-process';
@@ -13,12 +13,11 @@ import type { SimulationEnded } from './simulation-ended';
 let folder: string;
 let program: string;
 beforeAll(async () => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'background-'));
+  folder = folderWith({});
   program = path.join(folder, 'simulation-worker.js');
   const entryPoints = [path.join(__dirname, 'simulation-worker.ts')];
   await esbuild.build({ entryPoints, outfile: program, bundle: true, platform: 'node', logLevel: 'error' });
 });
-afterAll(() => fs.rmSync(folder, { recursive: true }));
 
 const open = (options: BackgroundOptions, listeners?: BackgroundListeners) =>
   openInBackground(options, listeners, program);

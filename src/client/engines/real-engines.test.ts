@@ -2,10 +2,10 @@ import diagnostics from 'node:diagnostics_channel';
 import fs from 'node:fs';
 import http from 'node:http';
 import type { Socket } from 'node:net';
-import os from 'node:os';
 import path from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import type { Node } from '../../api';
 import { attempt } from '../../api/errors';
 import { english } from '../../formats/message';
@@ -36,7 +36,7 @@ const fakeSsh = (log: string) => String.raw`#!/bin/sh
   done`;
 
 function setUp(options: Partial<RealEnginesOptions> = {}) {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'engines-'));
+  const folder = folderWith({});
   const log = path.join(folder, 'logins');
   fs.writeFileSync(log, '');
   fs.writeFileSync(path.join(folder, 'ssh'), fakeSsh(log), { mode: 0o755 });
@@ -61,7 +61,6 @@ function setUp(options: Partial<RealEnginesOptions> = {}) {
     engines.close();
     diagnostics.unsubscribe('net.client.socket', noteSocket);
     vi.unstubAllEnvs();
-    fs.rmSync(folder, { recursive: true });
   });
 
   /** Serves an engine, and gives it a context. */

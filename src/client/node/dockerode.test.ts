@@ -1,8 +1,8 @@
 import Docker from 'dockerode';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
+import type { TestSimulation } from '../../../test/testing/simulation';
+import { openSimulation } from '../../../test/testing/simulation';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
-import type { OpenSimulation } from '../simulation';
-import { openSimulation } from '../simulation';
 import { modemOn } from './testing/transport-modem';
 
 const host: HostTimers = {
@@ -14,14 +14,13 @@ const host: HostTimers = {
   drain: () => new Promise((resolve) => setImmediate(resolve)),
 };
 
-let simulation: OpenSimulation;
+let simulation: TestSimulation;
 let docker: Docker;
 beforeEach(async () => {
   simulation = await openSimulation({ host, speed: 100 });
   const modem = modemOn(simulation.transportFor('swarm-1'));
   docker = new Docker({ modem } as Docker.DockerOptions);
 });
-afterEach(() => simulation.close());
 
 const spec = (name: string, replicas = 1) => ({
   Name: name,

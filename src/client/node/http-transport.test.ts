@@ -1,9 +1,9 @@
 import fs from 'node:fs';
 import http from 'node:http';
 import net from 'node:net';
-import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import type { EngineRequest, EngineResponse } from '../../simulation/engine/http';
 import { FileSink } from '../../simulation/engine/listeners/file-sink';
 import { parseListenAddress } from '../../simulation/engine/listeners/hosts';
@@ -16,12 +16,11 @@ let folder: string;
 let listener: HttpListener | undefined;
 
 beforeEach(() => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'listener-'));
+  folder = folderWith({});
 });
 afterEach(async () => {
   await listener?.close();
   listener = undefined;
-  fs.rmSync(folder, { recursive: true, force: true });
 });
 
 async function start(handle: (request: EngineRequest) => EngineResponse): Promise<string> {

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { DialTransport } from '../dial-transport';
 import { readRevision } from './git/read-revision';
 import { makeRepository } from './git/testing/repository';
@@ -14,7 +14,7 @@ const names = ['git', 'ssh', 'docker-credential-own', 'docker'];
 /** Stands in a checkout that has each program. The user's own ones record their folder and their PATH. */
 function standInCheckout(entry: string) {
   const { root } = makeRepository({});
-  const own = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'programs-')));
+  const own = folderWith({});
   for (const name of names) {
     fs.writeFileSync(path.join(root, name), `#!/bin/sh\necho planted >'${own}/ran'\n`, { mode: 0o755 });
     fs.writeFileSync(path.join(own, name), `#!/bin/sh\necho "$PWD $PATH" >'${own}/ran'; exit 1\n`, { mode: 0o755 });
@@ -28,7 +28,6 @@ function standInCheckout(entry: string) {
   onTestFinished(() => {
     process.chdir(cwd);
     vi.unstubAllEnvs();
-    fs.rmSync(own, { recursive: true });
   });
   return { root, own };
 }

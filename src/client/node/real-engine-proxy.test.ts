@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import net from 'node:net';
-import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { DialTransport } from '../dial-transport';
 import type { EngineEndpoint } from './endpoint';
 import { realEngine } from './real-engine';
@@ -36,8 +36,7 @@ it('requests to a plain tcp:// address go through HTTP_PROXY, unless it is a loo
 const hasOpenssl = spawnSync('openssl', ['version']).status === 0;
 
 it.skipIf(!hasOpenssl)('TLS goes through HTTPS_PROXY, and both sides check certificates (needs openssl)', async () => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'engine-proxy-'));
-  onTestFinished(() => fs.rmSync(folder, { recursive: true }));
+  const folder = folderWith({});
   const request = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key -out cert';
   const subject = '-subj /CN=tests -addext subjectAltName=DNS:engine.localhost,IP:127.0.0.1';
   spawnSync('openssl', `${request} ${subject}`.split(' '), { cwd: folder });

@@ -1,7 +1,7 @@
 import fs from 'node:fs/promises';
-import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import type { HttpListener } from '../../simulation/engine/listeners/http-listener';
 import { listenHttp } from '../../simulation/engine/listeners/http-listener';
 import { DialTransport } from '../dial-transport';
@@ -13,12 +13,11 @@ import { realEngine } from './real-engine';
 let folder: string;
 let listener: HttpListener | undefined;
 beforeEach(async () => {
-  folder = await fs.mkdtemp(path.join(os.tmpdir(), 'real-'));
+  folder = folderWith({});
 });
 afterEach(async () => {
   await listener?.close();
   listener = undefined;
-  await fs.rm(folder, { recursive: true, force: true });
 });
 
 async function listen(): Promise<string> {

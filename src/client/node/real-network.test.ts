@@ -3,12 +3,12 @@ import fs from 'node:fs';
 import http from 'node:http';
 import https from 'node:https';
 import type { AddressInfo } from 'node:net';
-import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { sh } from '../../program/sh';
 
-const cwd = fs.mkdtempSync(path.join(os.tmpdir(), 'real-network-'));
+const cwd = folderWith({});
 const servers: http.Server[] = [];
 let env = '';
 let plain = 0;
@@ -56,7 +56,6 @@ beforeAll(async () => {
 
 afterAll(() => {
   for (const server of servers) server.close().closeAllConnections();
-  fs.rmSync(cwd, { recursive: true });
 });
 
 it('a real server gets the headers that curl and wget were given, and no others', async () => {

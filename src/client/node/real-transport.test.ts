@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import http from 'node:http';
-import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { EngineClient } from '../engine-client';
 import { realTransport } from './real-transport';
 
@@ -12,14 +12,13 @@ let client: EngineClient;
 let asked: http.IncomingMessage[];
 
 beforeEach(() => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'checked-'));
+  folder = folderWith({});
   vi.stubEnv('DOCKER_CONFIG', folder);
 });
 afterEach(() => {
   client.transport.close();
   server.close();
   vi.unstubAllEnvs();
-  fs.rmSync(folder, { recursive: true });
 });
 
 async function engine(body: string, { status = 200, type = 'application/json', version = '1.47' } = {}) {

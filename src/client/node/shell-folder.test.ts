@@ -1,11 +1,11 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { shellFolder } from './shell-folder';
 
 it("the shell's PWD counts only if it is an absolute path of the current folder", () => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'shell-'));
+  const folder = folderWith({});
   const link = path.join(folder, 'current');
   fs.symlinkSync(process.cwd(), link);
   onTestFinished(() => {

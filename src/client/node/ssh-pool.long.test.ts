@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { attempt } from '../../api/errors';
 import { DialTransport } from '../dial-transport';
 import { realEngine } from './real-engine';
@@ -18,7 +19,7 @@ afterEach(() => {
  * fake answers: never, late, with an unfinished body, or by exiting.
  */
 function fakeSsh({ limit = 99, header = '' } = {}) {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'ssh-'));
+  const folder = folderWith({});
   const [ssh, log] = [path.join(folder, 'ssh'), path.join(folder, 'logins')];
   const script = String.raw`#!/bin/sh
     echo "$$ $*" >>'${log}'
@@ -35,7 +36,6 @@ function fakeSsh({ limit = 99, header = '' } = {}) {
   const transport = connect();
   cleanUps.push(() => {
     transport.close();
-    fs.rmSync(folder, { recursive: true });
   });
   const get = async (route: string, signal?: AbortSignal) =>
     (await transport.request({ method: 'GET', path: route, signal })).body;

@@ -1,11 +1,10 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { userLogins } from './user-logins';
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'logins-'));
-afterAll(() => fs.rmSync(folder, { recursive: true }));
+const folder = folderWith({});
 
 async function sent(settings: object | string, image: string, env: object = {}): Promise<unknown> {
   fs.writeFileSync(

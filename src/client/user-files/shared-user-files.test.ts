@@ -1,26 +1,19 @@
-import fs from 'node:fs';
-import os from 'node:os';
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
+import type { TestSimulation } from '../../../test/testing/simulation';
+import { openSimulation } from '../../../test/testing/simulation';
 import { withoutSecrets } from '../../simulation/engine/journal/sharing/without-secrets';
 import { FileSink } from '../../simulation/engine/listeners/file-sink';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { FileSystem } from '../../simulation/unix/files/file-system';
-import { EngineClient } from '../engine-client';
-import type { OpenSimulation } from '../simulation';
-import { openSimulation } from '../simulation';
 import { SharedUserFiles } from './shared-user-files';
 import type { MountWriter, SendRequest } from './user-files';
 import { UserFilesTransport } from './user-files-transport';
 
-let [folder, real, swarm] = ['', new FileSystem(), undefined as unknown as OpenSimulation];
-afterEach(async () => {
-  await swarm.close();
-  fs.rmSync(folder, { recursive: true });
-});
+let [folder, real, swarm] = ['', new FileSystem(), undefined as unknown as TestSimulation];
 
 async function open(): Promise<void> {
   swarm = await openSimulation({
-    ...{ config: { nodes: 1 }, host: nodeTimers, speed: 1_000 },
+    ...{ config: { nodes: 1 }, speed: 1_000 },
     ...{ sink: new FileSink(`${folder}/journal`), reopen: true },
   });
 }
@@ -42,7 +35,7 @@ function client(folders = ['/me'], writeBack?: MountWriter, began = 1e18) {
 
 /** Starts a container that changes some of the files that it mounts. */
 async function begin() {
-  [folder, real] = [fs.mkdtempSync(`${os.tmpdir()}/copies-`), new FileSystem()];
+  [folder, real] = [folderWith({}), new FileSystem()];
   for (const name of ['edited', 'deleted', 'log', 'theirs', 'taken']) real.write(`/me/d/${name}`, 'old\n');
   await open();
   const once = 'mkdir /once && cd /d && echo its | tee -a log > theirs && rm taken && mkdir out && echo its > out/made';
@@ -68,7 +61,7 @@ function shown(files: Pick<FileSystem, 'list' | 'read' | 'isFolder'>, at = '/me/
     .join(' ');
 }
 const onMachine = () => shown(swarm.cluster.machine('swarm-1').daemon.disk.files);
-const lab = () => new EngineClient(swarm.transportFor('swarm-1')).lab;
+const lab = () => swarm.client.lab;
 
 const untouched = 'deleted:old. edited:old. log:old.its. out:(made:its.) theirs:its.';
 

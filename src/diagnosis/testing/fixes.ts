@@ -1,14 +1,14 @@
 // Test helpers for suggested fixes: a swarm with a shell, and a site whose volume, digests and proxy a bad fix could
 // harm.
-import { expect, onTestFinished } from 'vitest';
+import { expect } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
-import { openSimulation } from '../../client/simulation';
 import { english } from '../../formats/message';
 import { hostPrograms } from '../../imitations/machine-tools/shell-programs';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { engineAt } from '../../terminal/shell/engines';
 import { runScript, testMachine } from '../../terminal/shell/testing/testbed';
 import '../../imitations/guests/install';
+import { openSimulation } from '../../../test/testing/simulation';
 import { tasksByService } from '../../observation/observation';
 import { fullReport, readForReport } from '../../trials/doctor/examine';
 import { reportOf } from '../../trials/doctor/report';
@@ -21,11 +21,9 @@ import { troubles } from './swarm';
 export async function swarmWithShell(managers = 1, start?: number) {
   const simulation = await openSimulation({
     config: { profile: '28', managers, ...(start && { start }) },
-    host: nodeTimers,
     speed: 50,
     paused: true,
   });
-  onTestFinished(() => simulation.close());
   const machine = (name: string) => new EngineClient(simulation.transportFor(name));
   const client = machine('swarm-1');
   const engines = { here: client, machine, real: () => Promise.reject(new Error('none')), way: () => '' };

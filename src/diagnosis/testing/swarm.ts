@@ -1,13 +1,11 @@
-import { onTestFinished } from 'vitest';
+import { openSimulation } from '../../../test/testing/simulation';
 import type { ContainerSpec, NetworkCreateRequest, Node, NodeSpec, ServiceSpec, TaskSpec } from '../../api';
 import { EngineClient } from '../../client/engine-client';
 import { simulatedEngines } from '../../client/engines/simulated-engines';
-import { openSimulation } from '../../client/simulation';
 import type { Transport, TransportRequest } from '../../client/transport';
 import { english } from '../../formats/message';
 import type { SwarmProblem } from '../../observation/swarm-problem';
 import type { ClusterConfig } from '../../simulation/engine/config';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 
 export interface ServiceOptions extends Partial<ServiceSpec> {
   readonly replicas?: number;
@@ -38,8 +36,7 @@ const specOf = (
 
 /** Opens a simulated swarm of three nodes for one test. Its clock advances only when the test asks. */
 export async function testSwarm(config: Partial<ClusterConfig> = {}) {
-  const simulation = await openSimulation({ host: nodeTimers, config: { profile: '28', ...config }, paused: true });
-  onTestFinished(() => simulation.close());
+  const simulation = await openSimulation({ config: { profile: '28', ...config }, paused: true });
   const clientOf = (node: string) => new EngineClient(simulation.transportFor(node));
   const client = clientOf('swarm-1');
   return {

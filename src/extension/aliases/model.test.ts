@@ -1,29 +1,25 @@
 import { execFileSync } from 'node:child_process';
-import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { aliasText, shellOf, shells, talkAliases } from './model';
 
 const names = talkAliases.map((alias) => alias.name);
 
 /** Runs a line in Bash with a fake `docker` that prints its arguments, or a table or IDs for `images`. */
 function inBash(aliases: string, line: string): string {
-  const folder = mkdtempSync(path.join(tmpdir(), 'aliases-'));
-  try {
-    writeFileSync(
-      path.join(folder, 'docker'),
-      '#!/bin/sh\nif [ "$1" = images ]; then case "$2" in *q*) echo id1; echo id2;; *) echo "REPOSITORY TAG"; echo "nginx latest";; esac; else echo docker "$@"; fi\n',
-    );
-    chmodSync(path.join(folder, 'docker'), 0o755);
-    const script = `shopt -s expand_aliases\n${aliases}\n${line}\n`;
-    return execFileSync('bash', ['--norc', '-c', script], {
-      encoding: 'utf8',
-      env: { PATH: `${folder}:${process.env.PATH}` },
-    }).trim();
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  const folder = folderWith({});
+  writeFileSync(
+    path.join(folder, 'docker'),
+    '#!/bin/sh\nif [ "$1" = images ]; then case "$2" in *q*) echo id1; echo id2;; *) echo "REPOSITORY TAG"; echo "nginx latest";; esac; else echo docker "$@"; fi\n',
+  );
+  chmodSync(path.join(folder, 'docker'), 0o755);
+  const script = `shopt -s expand_aliases\n${aliases}\n${line}\n`;
+  return execFileSync('bash', ['--norc', '-c', script], {
+    encoding: 'utf8',
+    env: { PATH: `${folder}:${process.env.PATH}` },
+  }).trim();
 }
 
 describe('TALK-23: the shell aliases from the talk', () => {

@@ -2,15 +2,14 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these strings are shell code with parameter expansions
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import * as fc from 'fast-check';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { aliasText, suggestedAliases } from './model';
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'aliases-'));
+const folder = folderWith({});
 fs.writeFileSync(path.join(folder, 'docker'), '#!/bin/sh\nprintf "<%s>" "$@"; echo\n', { mode: 0o755 });
-afterAll(() => fs.rmSync(folder, { recursive: true }));
 
 const shells = [
   ['bash', ['--norc', '-O', 'expand_aliases']],

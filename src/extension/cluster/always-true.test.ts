@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import type { TestSimulation } from '../../../test/testing/simulation';
+import { openSimulation } from '../../../test/testing/simulation';
 import type { ServiceSpec } from '../../api';
 import { EngineClient } from '../../client/engine-client';
-import type { OpenSimulation } from '../../client/simulation';
-import { openSimulation } from '../../client/simulation';
 import type { Transport } from '../../client/transport';
 import { Random } from '../../simulation/runtime';
 import { ClusterModel } from '../../views/model/cluster-model';
@@ -19,14 +19,13 @@ import { TopologyGraph } from '../../views/topology/model/topology-graph';
 import { withoutLab } from './real';
 import { fakeHost } from './testing/fake-host';
 
-let simulation: OpenSimulation;
+let simulation: TestSimulation;
 beforeEach(async () => {
   vi.useFakeTimers();
   simulation = await openSimulation({ host: fakeHost, config: { nodes: 5, managers: 3 } });
 });
 afterEach(async () => {
   vi.useRealTimers();
-  await simulation.close();
 });
 
 /** Imitates a remote engine: it has no `/lab`, and requests and responses are delayed. */

@@ -1,7 +1,7 @@
 import * as fs from 'node:fs/promises';
-import * as os from 'node:os';
 import * as path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import type { Transport, TransportRequest, TransportResponse } from '../../client/transport';
 import { FileSink } from '../../simulation/engine/listeners/file-sink';
 import { readJournalFile, setDamagedAside } from '../../simulation/engine/listeners/journal-file';
@@ -10,9 +10,8 @@ import { sharedStorage } from './storage';
 
 let folder: string;
 beforeEach(async () => {
-  folder = await fs.mkdtemp(path.join(os.tmpdir(), 'journal-'));
+  folder = folderWith({});
 });
-afterEach(() => fs.rm(folder, { recursive: true, force: true }));
 
 describe('the journal file', () => {
   it('reading the journal file returns the lines written since it was last replaced, in order', async () => {

@@ -1,7 +1,7 @@
 import * as fs from 'node:fs/promises';
-import * as os from 'node:os';
 import * as path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import type { HeldLock } from '../../simulation/engine/listeners/lock';
 import { ownsLock } from '../../simulation/engine/listeners/lock';
 import { serveHandovers, takeJournal } from './handover';
@@ -10,12 +10,11 @@ let folder: string;
 let journal: string;
 let stop = () => {};
 beforeEach(async () => {
-  folder = await fs.mkdtemp(path.join(os.tmpdir(), 'handover-'));
+  folder = folderWith({});
   journal = path.join(folder, 'cluster.jsonl');
 });
 afterEach(async () => {
   stop();
-  await fs.rm(folder, { recursive: true, force: true });
 });
 
 const never = () => {};

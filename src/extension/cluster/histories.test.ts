@@ -1,31 +1,28 @@
 import * as fs from 'node:fs/promises';
-import * as os from 'node:os';
 import * as path from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
+import { openSimulation } from '../../../test/testing/simulation';
 import { EngineClient } from '../../client/engine-client';
-import { openSimulation } from '../../client/simulation';
 import { BranchFiles } from '../../simulation/engine/listeners/branch-files';
 import { FileSink } from '../../simulation/engine/listeners/file-sink';
 import { undoLastChange } from '../../simulation/engine/listeners/histories';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { readJournalFile } from '../../simulation/engine/listeners/journal-file';
 
 let file: string;
 beforeEach(async () => {
-  file = path.join(await fs.mkdtemp(path.join(os.tmpdir(), 'histories-')), 'cluster.jsonl');
+  file = path.join(folderWith({}), 'cluster.jsonl');
 });
-afterEach(() => fs.rm(path.dirname(file), { recursive: true }));
 
 /** Opens the file's cluster and runs `act`. Returns the cluster's config names and time afterwards. */
 async function visit(act: (client: EngineClient) => Promise<unknown> = async () => {}) {
   const journal = await readJournalFile(file);
   const simulation = await openSimulation({
-    host: nodeTimers,
     paused: true,
     sink: new FileSink(file),
     ...(journal && { journal }),
   });
-  const client = new EngineClient(simulation.transportFor('swarm-1'));
+  const { client } = simulation;
   await act(client);
   const names = (await client.configs.list()).map(({ Spec }) => Spec.Name);
   const { now } = await client.lab.clock();

@@ -1,28 +1,26 @@
-import * as fs from 'node:fs/promises';
-import * as os from 'node:os';
 import * as path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
+import { openSimulation } from '../../../test/testing/simulation';
 import { EngineClient } from '../../client/engine-client';
 import { asHostedSimulation } from '../../client/hosted-simulation';
-import { openSimulation } from '../../client/simulation';
 import { FileSink } from '../../simulation/engine/listeners/file-sink';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { second } from '../../simulation/runtime';
 import { mirrorJournal, readNewLines } from './journal-follower';
 import { asReadOnlyCluster } from './read-only';
 
 describe('a second window on the same swarm', () => {
   it("a second window follows the first one's changes, clock and reset, and refuses to write", async () => {
-    const folder = await fs.mkdtemp(path.join(os.tmpdir(), 'follower-'));
+    const folder = folderWith({});
     const file = path.join(folder, 'cluster.jsonl');
-    const first = await openSimulation({ host: nodeTimers, paused: true, sink: new FileSink(file) });
-    const owner = new EngineClient(first.transportFor('swarm-1'));
+    const first = await openSimulation({ paused: true, sink: new FileSink(file) });
+    const owner = first.client;
     const create = (Name: string) =>
       owner.services.create({ Name, TaskTemplate: { ContainerSpec: { Image: 'nginx' } } });
     await create('one');
 
     const { lines, read } = await readNewLines(file);
-    const copy = await openSimulation({ host: nodeTimers, paused: true, journal: lines });
+    const copy = await openSimulation({ paused: true, journal: lines });
     const second_ = mirrorJournal(
       asReadOnlyCluster(asHostedSimulation(copy), 'look only'),
       asHostedSimulation(copy),
@@ -59,7 +57,5 @@ describe('a second window on the same swarm', () => {
     await expect.poll(names).toEqual([]);
     expect(changes.at(-1)).toBe(true);
     await second_.close();
-    await first.close();
-    await fs.rm(folder, { recursive: true });
   });
 });

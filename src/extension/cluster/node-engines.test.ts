@@ -1,13 +1,11 @@
-import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
+import { openSimulation } from '../../../test/testing/simulation';
 import type { Node } from '../../api';
 import { EngineClient } from '../../client/engine-client';
 import { writeContext } from '../../client/node/docker-contexts';
-import { openSimulation } from '../../client/simulation';
 import { say } from '../../formats/message';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { listenHttp } from '../../simulation/engine/listeners/http-listener';
 import type { App } from '../app';
 import { window } from '../testing/fake-editor';
@@ -46,9 +44,9 @@ it('the editor asks once for each action, remembers only a yes for that manager,
 });
 
 it("a worker's engine follows the access of the editor's connection", async () => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'access-'));
+  const folder = folderWith({});
   vi.stubEnv('DOCKER_CONFIG', folder);
-  const simulation = await openSimulation({ host: nodeTimers, paused: true, config: { nodes: 2 } });
+  const simulation = await openSimulation({ paused: true, config: { nodes: 2 } });
   const listeners = await Promise.all(
     ['swarm-1', 'swarm-2'].map((name) =>
       listenHttp({ kind: 'unix', path: path.join(folder, name) }, (request) => simulation.live.request(name, request)),
@@ -60,7 +58,6 @@ it("a worker's engine follows the access of the editor's connection", async () =
   onTestFinished(async () => {
     for (const part of [real, ...listeners, simulation]) await part.close();
     vi.unstubAllEnvs();
-    fs.rmSync(folder, { recursive: true });
   });
 
   const { client } = await real.engines.engineOf(await new EngineClient(real.transportFor()).nodes.inspect('swarm-2'));

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import type { TestSimulation } from '../../../test/testing/simulation';
+import { openSimulation } from '../../../test/testing/simulation';
 import { EngineClient } from '../../client/engine-client';
-import type { OpenSimulation } from '../../client/simulation';
-import { openSimulation } from '../../client/simulation';
 import type { Transport, TransportRequest } from '../../client/transport';
 import { ClusterModel } from '../../views/model/cluster-model';
 import { DataRows } from '../../views/model/rows/data-rows';
@@ -74,7 +74,7 @@ class Remote implements Transport {
   }
 }
 
-let simulation: OpenSimulation;
+let simulation: TestSimulation;
 let near: EngineClient;
 let remote: Remote;
 let model: ClusterModel;
@@ -86,7 +86,7 @@ const createService = (Name: string) =>
 beforeEach(async () => {
   vi.useFakeTimers();
   simulation = await openSimulation({ host: fakeHost, config: { nodes: 3, managers: 3 } });
-  near = new EngineClient(simulation.transportFor('swarm-1'));
+  near = simulation.client;
   remote = new Remote(simulation.transportFor('swarm-1'));
   model = new ClusterModel(new EngineClient(withoutLab(remote)));
   await createService('web');
@@ -97,7 +97,6 @@ beforeEach(async () => {
 afterEach(async () => {
   model.stop();
   vi.useRealTimers();
-  await simulation.close();
 });
 
 async function start(): Promise<void> {

@@ -2,27 +2,25 @@ import { once } from 'node:events';
 import http from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { openSimulation } from '../../../test/testing/simulation';
 import { EngineClient } from '../../client/engine-client';
-import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { Session } from '../../views/session';
 import { networkWithAccess, withAccess, withoutLab } from './real';
 
 describe('the transport to a real engine', () => {
   it('a connection to a real engine hides the /lab endpoints, even if a simulation serves it', async () => {
-    const simulation = await openSimulation({ host: nodeTimers, paused: true });
+    const simulation = await openSimulation({ paused: true });
     const transport = simulation.transportFor('swarm-1');
     expect(await new EngineClient(transport).lab.available()).toBe(true);
     const client = new EngineClient(withoutLab(transport));
     expect(await client.lab.available()).toBe(false);
     await expect(client.lab.clock()).rejects.toMatchObject({ status: 404 });
     expect((await client.system.info()).Name).toBe('swarm-1');
-    await simulation.close();
   });
 });
 
 it("read-only mode blocks every write to the real swarm, but not a command's writes to the simulation", async () => {
-  const open = () => openSimulation({ host: nodeTimers, paused: true });
+  const open = () => openSimulation({ paused: true });
   const [own, far] = [await open(), await open()];
   const access = { readOnly: true };
   const nodeNames = () => ['swarm-1'];
@@ -51,8 +49,7 @@ it("read-only mode blocks every write to the real swarm, but not a command's wri
 });
 
 it('switching to read only ends an open shell before it receives more input', async () => {
-  const simulation = await openSimulation({ host: nodeTimers });
-  onTestFinished(() => simulation.close());
+  const simulation = await openSimulation();
   const access = { readOnly: false };
   const client = new EngineClient(withAccess(simulation.transportFor('swarm-1'), access));
   await client.services.create({

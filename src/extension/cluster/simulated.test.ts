@@ -1,8 +1,7 @@
-import * as fs from 'node:fs/promises';
-import * as os from 'node:os';
 import * as path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { openSimulation } from '../../client/simulation';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
+import { openSimulation } from '../../../test/testing/simulation';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import { FileSink } from '../../simulation/engine/listeners/file-sink';
 import { readJournalFile } from '../../simulation/engine/listeners/journal-file';
@@ -27,9 +26,8 @@ const host: HostTimers = {
 
 let folder: string;
 beforeEach(async () => {
-  folder = await fs.mkdtemp(path.join(os.tmpdir(), 'cluster-'));
+  folder = folderWith({});
 });
-afterEach(() => fs.rm(folder, { recursive: true, force: true }));
 
 /** Opens a session and a model on a simulation that runs at full speed and is saved to a file. */
 function open() {

@@ -1,12 +1,11 @@
 // Runs every command that can write to a real swarm, with a mock editor that answers for the user.
 
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { openSimulation } from '../../../test/testing/simulation';
 import type { ServiceSpec } from '../../api';
 import { withForceUpdate } from '../../api/spec-edits';
 import { EngineClient } from '../../client/engine-client';
-import { openSimulation } from '../../client/simulation';
 import type { TransportRequest } from '../../client/transport';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { noConnections } from '../../views/connections/testing/no-connections';
 import { ClusterModel } from '../../views/model/cluster-model';
 import { applyForm } from '../../views/model/forms/service-settings';
@@ -128,7 +127,7 @@ vi.mock('../documents/explanation', () => ({ ExplanationDocuments: class {} }));
 vi.mock('../documents/inspect', () => ({ InspectDocuments: class {} }));
 vi.mock('../documents/logs', () => ({ LogChannels: class {} }));
 
-const simulation = await openSimulation({ host: nodeTimers, paused: true });
+const simulation = await openSimulation({ paused: true });
 const transport = simulation.transportFor('swarm-1');
 const { lab, ...engine } = new EngineClient(transport);
 const real = withoutLab(transport);

@@ -1,7 +1,5 @@
 import { afterAll, expect, it, vi } from 'vitest';
-import { EngineClient } from '../../client/engine-client';
-import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { openSimulation } from '../../../test/testing/simulation';
 import { noConnections } from '../../views/connections/testing/no-connections';
 import { ClusterState } from '../../views/model/cluster-state';
 import { applyForm } from '../../views/model/forms/service-settings';
@@ -24,9 +22,9 @@ vi.spyOn(window, 'showWarningMessage').mockImplementation(async (text, ...rest) 
   text.startsWith('Send your login') ? ask() : rest.at(-1),
 );
 
-const simulation = await openSimulation({ host: nodeTimers, paused: true });
+const simulation = await openSimulation({ paused: true });
 afterAll(() => simulation.close());
-const client = new EngineClient(simulation.transportFor('swarm-1'));
+const { client } = simulation;
 const request = vi.spyOn(client.transport, 'request');
 let choices = {};
 const globalState = {

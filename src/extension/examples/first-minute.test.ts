@@ -1,11 +1,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { openSimulation } from '../../../test/testing/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { deployStack, loadStack } from '../../stack';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { tryOnCopy } from '../../trials/connections/try-on-copy';
-import { TrialCluster } from '../../trials/copy/trial-cluster';
 import { ClusterModel } from '../../views/model/cluster-model';
 import type { App } from '../app';
 import { breakableLinkOf } from './breakable-link';
@@ -14,12 +14,11 @@ import { speedUpClock } from './speed-up';
 
 it("the talk's connections lead from the outside to the database, and the last one breaks and heals", async () => {
   const example = examples[0]!;
-  const trial = await TrialCluster.open({ host: nodeTimers });
+  const trial = await openSimulation({ paused: true });
   const { client } = trial;
   const model = new ClusterModel(client);
   onTestFinished(() => {
     model.stop();
-    return trial.close();
   });
   const link = () => breakableLinkOf({ client, model }, example);
   const results = async () => {

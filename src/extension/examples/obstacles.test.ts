@@ -1,21 +1,19 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { openSimulation } from '../../../test/testing/simulation';
 import { deployStack, loadStack, stackLabel } from '../../stack';
-import { TrialCluster } from '../../trials/copy/trial-cluster';
 import { ClusterModel } from '../../views/model/cluster-model';
 import type { Example } from './catalogue';
 import { examples } from './catalogue';
 import { findObstacle } from './obstacles';
 
 async function openSwarm({ id, file }: Example) {
-  const trial = await TrialCluster.open({ host: nodeTimers });
+  const trial = await openSimulation({ paused: true });
   const { client } = trial;
   const model = new ClusterModel(client);
   onTestFinished(() => {
     model.stop();
-    return trial.close();
   });
   await model.start();
 

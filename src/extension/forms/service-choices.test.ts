@@ -1,16 +1,14 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { openSimulation } from '../../../test/testing/simulation';
 import type { Service } from '../../api';
-import { EngineClient } from '../../client/engine-client';
-import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { suggestSubnet } from '../../views/model/forms/checks';
 import { rewordEngineError } from '../../views/model/forms/plain-words';
 import type { Choice } from './service-choices';
 import { choiceItems, predictEngineError } from './service-choices';
 import { typedServices } from './typed-service';
 
-const simulation = await openSimulation({ host: nodeTimers, paused: true });
-const client = new EngineClient(simulation.transportFor('swarm-1'));
+const simulation = await openSimulation({ paused: true });
+const { client } = simulation;
 let services: readonly Service[];
 const itemsOf = async (text: string) => {
   const choices = await typedServices(text, { client, folder: '/', readFile: async () => new Uint8Array() }, []);

@@ -1,11 +1,10 @@
 // Checks that each command that a form shows, when parsed by the CLI, produces the form's spec.
 import { afterAll, expect, it, vi } from 'vitest';
+import { openSimulation } from '../../../test/testing/simulation';
 import type { ServiceSpec } from '../../api';
 import { EngineClient } from '../../client/engine-client';
 import { ReadOnlyTransport } from '../../client/read-only-transport';
-import { openSimulation } from '../../client/simulation';
 import { splitWords } from '../../formats/words';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { Api } from '../../terminal/docker/api';
 import { dockerCommand, findCommand } from '../../terminal/docker/command';
 import { parseArguments } from '../../terminal/docker/flags/parse';
@@ -18,9 +17,9 @@ import { typedServices } from './typed-service';
 // Loads only the service parser, because the whole shell takes seconds to load.
 vi.mock('../../terminal/swarm-shell', () => import('../../terminal/docker/service/typed'));
 
-const simulation = await openSimulation({ host: nodeTimers, speed: 0 });
+const simulation = await openSimulation({ speed: 0 });
 afterAll(() => simulation.close());
-const client = new EngineClient(simulation.transportFor('swarm-1'));
+const { client } = simulation;
 const { Id: network } = await client.networks.create({ Name: 'shop', Driver: 'overlay' });
 await client.secrets.create({ Name: 'key', Data: 'YQ==' });
 await client.configs.create({ Name: 'site', Data: 'YQ==' });

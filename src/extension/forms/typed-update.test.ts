@@ -1,8 +1,6 @@
 import { afterAll, expect, it } from 'vitest';
+import { openSimulation } from '../../../test/testing/simulation';
 import type { ServiceSpec } from '../../api';
-import { EngineClient } from '../../client/engine-client';
-import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { applyForm } from '../../views/model/forms/service-settings';
 import { emptyService } from '../../views/model/forms/spec';
 import { restartQuestion } from './restart-question';
@@ -10,8 +8,8 @@ import { predictEngineError } from './service-choices';
 import { typedServices } from './typed-service';
 import { checkTypedUpdate, completeTag, readTypedUpdate, typedUpdateCommand } from './typed-update';
 
-const simulation = await openSimulation({ host: nodeTimers, paused: true });
-const client = new EngineClient(simulation.transportFor('swarm-1'));
+const simulation = await openSimulation({ paused: true });
+const { client } = simulation;
 const place = { client, folder: '/', readFile: async () => new Uint8Array() };
 afterAll(() => simulation.close());
 

@@ -1,9 +1,7 @@
 // Tests completion and hovers for `docker` commands in shell scripts.
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { EngineClient } from '../../client/engine-client';
-import type { OpenSimulation } from '../../client/simulation';
-import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import type { TestSimulation } from '../../../test/testing/simulation';
+import { openSimulation } from '../../../test/testing/simulation';
 import type { App } from '../app';
 import { languages, Position, Range } from '../testing/fake-editor';
 import { registerScriptHelp } from './completion';
@@ -44,10 +42,10 @@ async function hover(marked: string) {
   return (await hovers.provideHover(document, position))?.contents.value;
 }
 
-let simulation: OpenSimulation;
+let simulation: TestSimulation;
 beforeAll(async () => {
-  simulation = await openSimulation({ host: nodeTimers, speed: 20 });
-  const client = new EngineClient(simulation.transportFor('swarm-1'));
+  simulation = await openSimulation({ speed: 20 });
+  const { client } = simulation;
   await client.services.create({ Name: 'go-demo', TaskTemplate: { ContainerSpec: { Image: 'nginx' } } });
   registerScriptHelp({ client, model: { state: 'running' }, context: { subscriptions: [] } } as unknown as App);
 });

@@ -2,12 +2,11 @@
 
 import { posix } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import type { TestSimulation } from '../../../test/testing/simulation';
+import { openSimulation } from '../../../test/testing/simulation';
 import type { Service } from '../../api';
 import { EngineClient } from '../../client/engine-client';
 import { ReadOnlyTransport } from '../../client/read-only-transport';
-import type { OpenSimulation } from '../../client/simulation';
-import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { noConnections } from '../../views/connections/testing/no-connections';
 import { ClusterState } from '../../views/model/cluster-state';
 import { Session } from '../../views/session';
@@ -131,7 +130,7 @@ const { offerSteps } = await import('../examples/next-steps');
 const { StackVariables } = await import('../stack-files/variables');
 const vscode = await import('vscode');
 
-let simulation: OpenSimulation;
+let simulation: TestSimulation;
 let app: App;
 let running: Service[] = [];
 const file = vscode.Uri.file('/here/shop.yml');
@@ -146,7 +145,7 @@ const documents = {
 } as unknown as StackDocuments;
 
 beforeAll(async () => {
-  simulation = await openSimulation({ host: nodeTimers, speed: 60 });
+  simulation = await openSimulation({ speed: 60 });
   const log = { info() {}, warn() {}, error() {}, show() {} };
   const session = new Session(async () => ({
     simulated: true,

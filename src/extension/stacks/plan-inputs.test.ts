@@ -1,9 +1,8 @@
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import * as vscode from 'vscode';
+import type { TestSimulation } from '../../../test/testing/simulation';
+import { openSimulation } from '../../../test/testing/simulation';
 import { EngineClient } from '../../client/engine-client';
-import type { OpenSimulation } from '../../client/simulation';
-import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { ClusterModel } from '../../views/model/cluster-model';
 import type { App } from '../app';
@@ -14,12 +13,12 @@ import { PlanInputs } from './plan-inputs';
 vi.mock('../ui/each-second', () => ({ eachSecond: (run: () => void) => run }));
 vi.mock('vscode', () => import('../testing/fake-editor'));
 
-let simulation: OpenSimulation;
+let simulation: TestSimulation;
 let client: EngineClient;
 let model: ClusterModel;
 beforeAll(async () => {
-  simulation = await openSimulation({ host: nodeTimers, paused: true });
-  client = new EngineClient(simulation.transportFor('swarm-1'));
+  simulation = await openSimulation({ paused: true });
+  client = simulation.client;
   model = new ClusterModel(client);
   await model.start();
 });

@@ -1,10 +1,9 @@
 // A window with the extension's features in the fake editor, on fake timers.
 import { createHook } from 'node:async_hooks';
-import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { onTestFinished, vi } from 'vitest';
 import type * as vscode from 'vscode';
+import { folderWith } from '../../../test/testing/folder';
 import type { Cluster } from '../../simulation/engine/cluster';
 import type { App, RowTexts, TreeName } from '../app';
 import { registerCommands } from '../commands';
@@ -90,7 +89,7 @@ interface Answers {
 export class EditorWindow {
   app!: App;
   rows!: (view: TreeName) => RowTexts[];
-  readonly storage = fs.mkdtempSync(path.join(os.tmpdir(), 'window-'));
+  readonly storage = folderWith({});
   /** The workspace's state, which survives a reload. */
   readonly remembered = new Map<string, unknown>();
 
@@ -147,7 +146,6 @@ export class EditorWindow {
     editor.dialogs = [];
     editor.acceptsDialogs = true;
     editor.onNotice = undefined;
-    fs.rmSync(this.storage, { recursive: true, force: true });
   }
 
   /** Returns the simulation that the window shows. */

@@ -1,8 +1,7 @@
-import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import esbuild from 'esbuild';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { readStack } from '../../stack';
 import { inputsOf, planAndCheck } from '../../trials/analysis/testing/loaded';
@@ -12,7 +11,7 @@ import { TrialThread } from './trials';
 let folder: string;
 let trials: TrialThread;
 beforeAll(async () => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'trials-'));
+  folder = folderWith({});
   const program = path.join(folder, 'trial-worker.js');
   const entryPoints = [path.join(__dirname, 'trial-worker.ts')];
   await esbuild.build({ entryPoints, outfile: program, bundle: true, platform: 'node', logLevel: 'error' });
@@ -20,7 +19,6 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await trials.close();
-  fs.rmSync(folder, { recursive: true });
 });
 
 const stack = `

@@ -1,15 +1,14 @@
 // Tests for the machine's build tools, which create the files that a Dockerfile copies.
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { runScript } from '../../program/sh/testing/run';
 
 let cwd: string;
 beforeEach(() => {
-  cwd = fs.mkdtempSync(path.join(os.tmpdir(), 'builders-'));
+  cwd = folderWith({});
 });
-afterEach(() => fs.rmSync(cwd, { recursive: true }));
 
 it('npm on the machine writes the files that `npm ci` needs in an image build', async () => {
   const { out } = await runScript(

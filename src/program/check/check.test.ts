@@ -1,9 +1,9 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { Readable } from 'node:stream';
 import { stripVTControlCharacters } from 'node:util';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { plan } from '../plan';
 import { catchOutput } from '../testing/testbed';
 import { UsageError } from '../usage';
@@ -16,7 +16,7 @@ describe('swarmscope check', () => {
   let out: string;
   let err: string;
   beforeEach(() => {
-    folder = fs.mkdtempSync(path.join(os.tmpdir(), 'check-'));
+    folder = folderWith({});
     [out, err] = ['', ''];
     catchOutput(
       (text) => {
@@ -29,7 +29,6 @@ describe('swarmscope check', () => {
   });
   afterEach(() => {
     vi.restoreAllMocks();
-    fs.rmSync(folder, { recursive: true });
   });
 
   const write = (name: string, text: string | Buffer) => {

@@ -1,12 +1,11 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, afterEach, expect, it, vi } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { catchOutput } from '../testing/testbed';
 import { check } from './command';
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fixes-'));
-afterAll(() => fs.rmSync(folder, { recursive: true }));
+const folder = folderWith({});
 afterEach(() => vi.restoreAllMocks());
 
 interface Edit {

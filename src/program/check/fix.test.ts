@@ -2,11 +2,12 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { applyPatch } from 'diff';
 import { describe, expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { checkTexts } from '../../stack/fixes/testing/stacks';
 import { SourceDocument } from '../../stack/yaml/source';
 import { judge } from '../../trials/judge/judge';
 import { convert } from '../convert';
-import { folderWith, run } from '../testing/run';
+import { run } from '../testing/run';
 import { check } from './command';
 import { checkFormats } from './formats';
 

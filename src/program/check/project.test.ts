@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { folderWith, run } from '../testing/run';
+import { folderWith } from '../../../test/testing/folder';
+import { run } from '../testing/run';
 import { check } from './command';
 
 const stack = (services: string, edge = 'external: true') => `services: {${services}}\nnetworks: {edge: {${edge}}}\n`;

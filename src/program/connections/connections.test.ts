@@ -1,8 +1,9 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { connections, plan } from '../simulations';
 import { snapshot } from '../snapshot';
-import { folderWith, run } from '../testing/run';
+import { run } from '../testing/run';
 import { servedSwarm } from '../testing/served-swarm';
 
 const shop = (network: string) => `services:

@@ -1,8 +1,9 @@
 // Takes the step that each kind of undecided connection names, and expects the connection to be decided.
 import { describe, expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { routed, traefik, traefikWith } from '../../trials/connections/testing/stacks';
 import { connections } from '../simulations';
-import { folderWith, run } from '../testing/run';
+import { run } from '../testing/run';
 
 type Files = Readonly<Record<string, string | object>>;
 type Shown = Readonly<Record<'status' | 'title' | 'cause' | 'fix' | 'code' | 'nextStep', string>>;

@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { PassThrough } from 'node:stream';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { EngineClient } from '../../client/engine-client';
 import { stateFolder } from '../../client/node/home';
 import { openSimulation } from '../../client/simulation';
@@ -13,7 +14,7 @@ import { deployStack, loadStack } from '../../stack';
 import { traefik } from '../../trials/connections/testing/stacks';
 import { waitClock } from '../doctor-wait';
 import { plan, planWithoutProject } from '../plan';
-import { folderWith, run } from '../testing/run';
+import { run } from '../testing/run';
 import { deploy } from './command';
 import { history } from './history';
 

@@ -1,15 +1,14 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { EngineClient } from '../../client/engine-client';
-import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { folderWith } from '../../../test/testing/folder';
+import { openSimulation } from '../../../test/testing/simulation';
 import { listenHttp } from '../../simulation/engine/listeners/http-listener';
-import { folderWith, run } from '../testing/run';
+import { run } from '../testing/run';
 import { explain } from './command';
 
 /** Explains a failed lookup on a swarm in which `web` shares no network with `db`. The engine refuses one path. */
 async function explainLookup(refused?: string) {
-  const simulation = await openSimulation({ host: nodeTimers, paused: true });
-  const client = new EngineClient(simulation.transportFor('swarm-1'));
+  const simulation = await openSimulation({ paused: true });
+  const { client } = simulation;
   for (const [Name, Env] of Object.entries({ web: ['DB_HOST=db'], db: [] })) {
     await client.networks.create({ Name: `${Name}-net`, Driver: 'overlay' });
     const TaskTemplate = { ContainerSpec: { Image: 'nginx', Env }, Networks: [{ Target: `${Name}-net` }] };
@@ -26,7 +25,6 @@ async function explainLookup(refused?: string) {
   );
   onTestFinished(async () => {
     await listener.close();
-    await simulation.close();
   });
   return run(explain, '--host', `unix://${path}`, 'dial tcp: lookup db on 127.0.0.11:53: no such host');
 }

@@ -1,11 +1,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { dockerRegistry, hasDockerRegistry } from '../../client/node/registry/testing/docker-registry';
 import { exposing, imageWith, indexWith } from '../../client/node/registry/testing/images';
 import { registryWith, serve } from '../../client/node/registry/testing/servers';
 import { recordsIn } from '../../trials/analysis/recording/records-text';
-import { folderWith, run } from '../testing/run';
+import { run } from '../testing/run';
 import { images } from '.';
 
 const useSettings = (settings: object) =>

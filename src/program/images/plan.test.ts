@@ -1,8 +1,9 @@
 import { afterEach, expect, it, vi } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { exposing, imageWith } from '../../client/node/registry/testing/images';
 import { registryWith, serve } from '../../client/node/registry/testing/servers';
 import { connections, plan } from '../simulations';
-import { folderWith, run } from '../testing/run';
+import { run } from '../testing/run';
 import { images } from '.';
 
 afterEach(() => void vi.unstubAllEnvs());

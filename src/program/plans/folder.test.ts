@@ -1,8 +1,8 @@
 // Plans copies of the example repository.
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { initProject } from '../init';
 import { plan } from '../plan';
 import { catchOutput } from '../testing/testbed';
@@ -14,12 +14,11 @@ const edit = (name: string, from: string, to: string) =>
   write(name, fs.readFileSync(at(name), 'utf8').replace(from, to));
 
 beforeEach(() => {
-  top = fs.mkdtempSync(path.join(os.tmpdir(), 'plan-folder-'));
+  top = folderWith({});
   fs.cpSync(path.resolve(import.meta.dirname, '../../../examples/repository'), at(), { recursive: true });
 });
 afterEach(() => {
   vi.restoreAllMocks();
-  fs.rmSync(top, { recursive: true });
 });
 
 async function run(command: (args: string[]) => Promise<number>, ...args: string[]) {

@@ -1,9 +1,9 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: stack files have variables in this form
 // Plans small repositories without a swarm, as their owners would.
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { plan } from '../plan';
 import { catchOutput } from '../testing/testbed';
 
@@ -19,8 +19,7 @@ interface Route {
 
 /** Plans `names`, which are relative to a new repository with these files. */
 async function planned(files: Record<string, string | object>, names = ['.'], ...options: string[]) {
-  const top = fs.mkdtempSync(path.join(os.tmpdir(), 'repository-'));
-  onTestFinished(() => fs.rmSync(top, { recursive: true }));
+  const top = folderWith({});
   for (const [name, contents] of Object.entries({ '.git/HEAD': '', ...files })) {
     fs.mkdirSync(path.dirname(path.join(top, name)), { recursive: true });
     fs.writeFileSync(path.join(top, name), typeof contents === 'string' ? contents : JSON.stringify(contents));

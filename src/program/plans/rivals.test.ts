@@ -1,8 +1,8 @@
 // Plans folders whose stacks Docker would refuse, alone or together.
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { connections } from '../connections/command';
 import { plan } from '../plan';
 import { catchOutput } from '../testing/testbed';
@@ -12,13 +12,12 @@ const write = (name: string, text: string) => fs.writeFileSync(path.join(top, na
 const site = '# A site\nservices:\n  web:\n    image: nginx\n    ports: ["80:80"]\n';
 
 beforeEach(() => {
-  top = fs.mkdtempSync(path.join(os.tmpdir(), 'plan-rivals-'));
+  top = folderWith({});
   write('one-stack.yml', site);
   write('two-stack.yml', site.replace('web', 'app'));
 });
 afterEach(() => {
   vi.restoreAllMocks();
-  fs.rmSync(top, { recursive: true });
 });
 
 async function run(command: (args: string[]) => Promise<number>, ...args: string[]) {

@@ -4,11 +4,10 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import http from 'node:http';
 import type { AddressInfo } from 'node:net';
-import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
-import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { folderWith } from '../../../test/testing/folder';
+import { openSimulation } from '../../../test/testing/simulation';
 import { listenHttp } from '../../simulation/engine/listeners/http-listener';
 import { writeTar } from '../../simulation/unix/archive/tar';
 import { sh } from '.';
@@ -39,7 +38,7 @@ async function engine(place: string | number, builds = '{}'): Promise<http.Serve
 }
 
 beforeAll(async () => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'sandbox-'));
+  folder = folderWith({});
   home = path.join(folder, 'home');
   socket = `unix://${folder}/real.sock`;
   await engine(`${folder}/real.sock`);
@@ -62,7 +61,6 @@ afterAll(() => {
     server.closeAllConnections();
     server.close();
   }
-  fs.rmSync(folder, { recursive: true });
 });
 
 async function run(script: string, ...options: string[]): Promise<{ readonly status: number; readonly said: string }> {
@@ -215,7 +213,7 @@ it('a build on a real engine deletes no images there', async () => {
 });
 
 it('Docker contexts are saved with a served simulation, and the shell reaches its nodes by their sockets', async () => {
-  const simulation = await openSimulation({ host: nodeTimers });
+  const simulation = await openSimulation();
   const listeners = await Promise.all(
     ['swarm-1', 'swarm-2'].map(async (name) => {
       const place = { kind: 'unix', path: `${folder}/${name}.sock` } as const;
@@ -227,7 +225,7 @@ it('Docker contexts are saved with a served simulation, and the shell reaches it
   const [host, other] = listeners.map(({ address }) => address) as [string, string];
   const before = picture();
   await run('docker context create kept --docker host=tcp://swarm-2:2376', '--host', host);
-  const again = await openSimulation({ host: nodeTimers, journal: simulation.live.journal });
+  const again = await openSimulation({ journal: simulation.live.journal });
   expect(Object.values(again.cluster.dockerFolder).join()).toContain('"kept"');
   const script = `docker --context kept info --format '{{.Name}}'; docker -H ${other} info --format '{{.Name}}'; docker -H ${tcp} ps`;
   expect((await run(script, '--host', host)).said).toMatch(
@@ -242,7 +240,7 @@ it('Docker contexts are saved with a served simulation, and the shell reaches it
 });
 
 it('a script can change real files only inside its own folder', async () => {
-  const base = fs.mkdtempSync(path.join(os.tmpdir(), 'kept-'));
+  const base = folderWith({});
   const [own, other] = [path.join(base, 'own'), path.join(base, 'other')];
   for (const folder of [own, path.join(other, 'deep')]) fs.mkdirSync(folder, { recursive: true });
   for (const file of ['own/a', 'other/a', 'other/b', 'other/deep/c']) fs.writeFileSync(path.join(base, file), 'old\n');

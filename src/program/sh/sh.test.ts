@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { sh } from '.';
 
 it("the error for an engine that doesn't answer shows the address given with --host", async () => {
@@ -63,7 +64,7 @@ it('with a real engine, curl makes real requests, and dig, mc and docker-machine
 });
 
 it('the shell sees files that containers write to mounts and volumes, but the real folder is unchanged', async () => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'written-'));
+  const folder = folderWith({});
   let said = '';
   const write = (bytes: Uint8Array) => {
     said += Buffer.from(bytes).toString();
@@ -75,11 +76,7 @@ it('the shell sees files that containers write to mounts and volumes, but the re
     docker run --rm -v $PWD:/to alpine rm /to/page.tgz
     ls
     ls /var/lib/docker/volumes/page/_data`;
-  try {
-    expect(await sh(['-c', script], { cwd: folder, stdout: write, stderr: write })).toBe(0);
-    expect(said).toBe('./\n./50x.html\n./index.html\n50x.html\nindex.html\n');
-    expect(fs.readdirSync(folder)).toEqual([]);
-  } finally {
-    fs.rmSync(folder, { recursive: true });
-  }
+  expect(await sh(['-c', script], { cwd: folder, stdout: write, stderr: write })).toBe(0);
+  expect(said).toBe('./\n./50x.html\n./index.html\n50x.html\nindex.html\n');
+  expect(fs.readdirSync(folder)).toEqual([]);
 });

@@ -1,7 +1,4 @@
-import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
-import { onTestFinished, vi } from 'vitest';
+import { vi } from 'vitest';
 import { catchOutput } from './testbed';
 
 /** Runs a command in this process, and returns its exit status and output. */
@@ -17,16 +14,4 @@ export async function run(command: (args: string[]) => Promise<number>, ...args:
   } finally {
     vi.restoreAllMocks();
   }
-}
-
-/** Writes files into a folder that lasts as long as the test. */
-export function folderWith(files: Readonly<Record<string, string>>): string {
-  const folder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'program-')));
-  onTestFinished(() => fs.rmSync(folder, { recursive: true }));
-
-  for (const [name, text] of Object.entries(files)) {
-    fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
-    fs.writeFileSync(path.join(folder, name), text);
-  }
-  return folder;
 }

@@ -1,10 +1,8 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { onTestFinished, vi } from 'vitest';
-import { EngineClient } from '../../client/engine-client';
-import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { folderWith } from '../../../test/testing/folder';
+import { openSimulation } from '../../../test/testing/simulation';
 import { listenHttp } from '../../simulation/engine/listeners/http-listener';
 import { catchOutput } from './testbed';
 
@@ -12,21 +10,19 @@ type Command = (args: string[]) => Promise<number>;
 
 /** Serves a paused simulation on a socket until the test ends, so that the program's commands can run on it. */
 export async function servedSwarm() {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'served-'));
+  const folder = folderWith({});
   const socket = path.join(folder, 's');
-  const simulation = await openSimulation({ host: nodeTimers, paused: true });
+  const simulation = await openSimulation({ paused: true });
   const listener = await listenHttp({ kind: 'unix', path: socket }, (request) =>
     simulation.live.request('swarm-1', request),
   );
   onTestFinished(async () => {
     vi.restoreAllMocks();
     await listener.close();
-    await simulation.close();
-    fs.rmSync(folder, { recursive: true });
   });
 
   return {
-    client: new EngineClient(simulation.transportFor('swarm-1')),
+    client: simulation.client,
     host: `unix://${socket}`,
 
     write(name: string, text: string): string {

@@ -1,10 +1,8 @@
-import { expect, it, onTestFinished } from 'vitest';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
-import { TrialCluster } from '../../trials/copy/trial-cluster';
+import { expect, it } from 'vitest';
+import { openSimulation } from '../../../test/testing/simulation';
 
 it('the TCP router for every name ranks below all others, however short their rules are', async () => {
-  const trial = await TrialCluster.open({ host: nodeTimers, nodes: 1 });
-  onTestFinished(() => trial.close());
+  const trial = await openSimulation({ paused: true, config: { nodes: 1 } });
   const { client } = trial;
   const socket = '/var/run/docker.sock';
   const Args = ['--providers.swarm', '--entrypoints.db.address=:5432', '--api.insecure'];

@@ -1,7 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { EngineClient } from '../../client/engine-client';
-import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { openSimulation } from '../../../test/testing/simulation';
 import { second } from '../../simulation/runtime';
 import { loadStack } from '../../stack/compose/load';
 import { deployStack } from '../../stack/deploy/deploy';
@@ -9,8 +7,8 @@ import { checkStacks } from './check';
 
 /** Deploys a stack on a swarm of three nodes, and returns helpers that inspect the result. */
 async function deployed(text: string) {
-  const simulation = await openSimulation({ host: nodeTimers, paused: true });
-  const client = new EngineClient(simulation.transportFor('swarm-1'));
+  const simulation = await openSimulation({ paused: true });
+  const { client } = simulation;
   const run = (seconds: number) => simulation.live.pacer.advanceTo(simulation.cluster.sim.now + seconds * second);
   const host = { read: () => Promise.reject(new Error('no files')), out: () => {}, err: () => {} };
   const deploy = (file: string) => {

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { pathsInIndex } from './git-index';
 import { projectOfFile, projectOfFolder } from './project';
 import { searchLimits } from './search';
@@ -14,8 +14,7 @@ const namesIn = async (disk: ReturnType<typeof memoryDisk>, folder = '/repo') =>
 
 /** Returns the index that Git writes for these files. */
 function indexOf(names: readonly string[], version: number): Uint8Array {
-  const cwd = fs.mkdtempSync(path.join(os.tmpdir(), 'index-'));
-  onTestFinished(() => fs.rmSync(cwd, { recursive: true }));
+  const cwd = folderWith({});
   const git = (...args: string[]) => execFileSync('git', args, { cwd, env: { PATH: process.env.PATH }, stdio: 'pipe' });
 
   git('init');

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { openSimulation } from '../../../test/testing/simulation';
 import { bytesOf } from '../../formats/octets';
 import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
-import { TrialCluster } from '../../trials/copy/trial-cluster';
 import { planStack } from '../../trials/report/testing/planned';
 import { loadStack } from '../compose/load';
 import { deployStack } from '../deploy/deploy';
@@ -13,7 +13,7 @@ const loaded = loadStack({ files: [{ name: 'shop.yml', text }], folder: '/', env
 const reading = (contents: string) => async () => bytesOf(contents);
 
 async function snapshotWith(contents: string, showValues = false) {
-  const swarm = await TrialCluster.open({ host, nodes: 1 });
+  const swarm = await openSimulation({ host, paused: true, config: { nodes: 1 } });
   await deployStack(swarm.client, loaded.config, { stack: 'shop' }, { read: reading(contents), out() {}, err() {} });
   await swarm.pass(60_000);
   return readSnapshot(swarm.client, showValues).finally(() => swarm.close());

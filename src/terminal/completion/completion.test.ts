@@ -1,16 +1,14 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { EngineClient } from '../../client/engine-client';
-import type { OpenSimulation } from '../../client/simulation';
-import { openSimulation } from '../../client/simulation';
+import type { TestSimulation } from '../../../test/testing/simulation';
+import { openSimulation } from '../../../test/testing/simulation';
 import { completions } from '../../imitations/machine-tools/completions';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { FileSystem } from '../../simulation/unix/files/file-system';
 import { terminalAlias } from '../aliases/shells';
 import type { CompletionContext } from '.';
 import { completeAt } from '.';
 import { commandAt } from './command-line';
 
-let simulation: OpenSimulation;
+let simulation: TestSimulation;
 const aliases: Readonly<Record<string, string>> = {
   drit: 'docker exec -it',
   swap: 'docker service update --image "$2" "$1"',
@@ -20,8 +18,8 @@ const aliases: Readonly<Record<string, string>> = {
 let context: CompletionContext;
 
 beforeAll(async () => {
-  simulation = await openSimulation({ host: nodeTimers, speed: 1_000 });
-  const client = new EngineClient(simulation.transportFor('swarm-1'));
+  simulation = await openSimulation({ speed: 1_000 });
+  const { client } = simulation;
   const post = (path: string, body: unknown = {}) => client.transport.request({ method: 'POST', path, body });
   for (const image of ['mysql', 'mycat', 'nginx']) await post(`/images/create?fromImage=${image}&tag=latest`);
   await post('/networks/create', { Name: 'proxy', Driver: 'overlay' });

@@ -2,13 +2,11 @@
 // with engine 28.
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import fs from 'node:fs';
 import http from 'node:http';
 import type { AddressInfo } from 'node:net';
-import os from 'node:os';
-import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { sh } from '../../program/sh';
 import { readTar, writeTar } from '../../simulation/unix/archive/tar';
 
@@ -40,9 +38,8 @@ beforeAll(() => once(engine.listen(0, '127.0.0.1'), 'listening'));
 afterAll(() => engine.close().closeAllConnections());
 beforeEach(() => {
   asked = [];
-  cwd = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'real-docker-')));
+  cwd = folderWith({});
 });
-afterEach(() => fs.rmSync(cwd, { recursive: true }));
 
 async function run(script: string): Promise<string> {
   let said = '';

@@ -1,9 +1,8 @@
 // Tests `docker` in containers that mount the engine's socket. A shell runs it, but a replay needs no shell.
 import { expect, it } from 'vitest';
+import { openSimulation } from '../../../test/testing/simulation';
 import { EngineClient } from '../../client/engine-client';
-import { openSimulation } from '../../client/simulation';
 import { hostPrograms } from '../../imitations/machine-tools/shell-programs';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { engineAt } from './engines';
 import { runScript, testMachine } from './testing/testbed';
 
@@ -11,7 +10,7 @@ const config = { nodes: 2, managers: 1, profile: '28' } as const;
 
 /** Runs a script against a new swarm. `after` then inspects a cluster replayed from the journal, without a shell. */
 async function replayed(script: string, after: (client: EngineClient) => Promise<void>) {
-  const simulation = await openSimulation({ config, host: nodeTimers, speed: 1_000 });
+  const simulation = await openSimulation({ config, speed: 1_000 });
   const machine = (name: string) => new EngineClient(simulation.transportFor(name));
   const engines = { here: machine('swarm-1'), machine, real: () => Promise.reject(new Error('none')), way: () => '' };
   const outcome = await runScript(
@@ -20,8 +19,8 @@ async function replayed(script: string, after: (client: EngineClient) => Promise
   );
   const journal = (await engines.here.lab.journal()).trim().split('\n');
   await simulation.close();
-  const again = await openSimulation({ config, host: nodeTimers, paused: true, journal });
-  await after(new EngineClient(again.transportFor('swarm-1')));
+  const again = await openSimulation({ config, paused: true, journal });
+  await after(again.client);
   await again.close();
   return outcome;
 }

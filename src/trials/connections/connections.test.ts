@@ -1,9 +1,9 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { planStack } from '../report/testing/planned';
 import '../../imitations/guests/install';
+import { folderWith } from '../../../test/testing/folder';
 import { disk } from '../../client/user-files/node/disk';
 import { english } from '../../formats/message';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
@@ -207,8 +207,7 @@ describe('connections in a plan for an empty swarm', () => {
   );
 
   it('plan finds a wrong port in an nginx configuration that is bind-mounted from a local file', async () => {
-    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'site-'));
-    onTestFinished(() => fs.rmSync(folder, { recursive: true }));
+    const folder = folderWith({});
     const source = path.join(folder, 'site.conf');
     fs.writeFileSync(source, 'server { listen 80; }');
     const volumes = [{ type: 'bind', source, target: '/etc/nginx/conf.d/default.conf' }];

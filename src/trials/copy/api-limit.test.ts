@@ -1,7 +1,8 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
 import { connections } from '../../program/simulations';
-import { folderWith, run } from '../../program/testing/run';
+import { run } from '../../program/testing/run';
 import { loweredApiOf } from './api-limit';
 
 const stack = `services:

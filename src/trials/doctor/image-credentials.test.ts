@@ -1,18 +1,14 @@
-import { expect, it, onTestFinished, vi } from 'vitest';
-import { EngineClient } from '../../client/engine-client';
-import { openSimulation } from '../../client/simulation';
+import { expect, it, vi } from 'vitest';
+import { openSimulation } from '../../../test/testing/simulation';
 import { shownOutput } from '../../formats/credentials';
 import { taskCredentialContext } from '../../observation/known';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { readForReport } from './read-for-report';
 
 it.each([
   ['CACHE_PASSWORD=plum-42', 'sent (hidden)'],
   ['CACHE_PASSWORD=pear-17', 'sent plum-42'],
 ])('with %s in the image, the doctor quotes "%s"', async (variable, quote) => {
-  const simulation = await openSimulation({ host: nodeTimers, paused: true });
-  onTestFinished(() => simulation.close());
-  const client = new EngineClient(simulation.transportFor('swarm-1'));
+  const { client } = await openSimulation({ paused: true });
   const ContainerSpec = { Image: 'alpine:3', Command: ['sh', '-c', 'echo sent plum-$((6*7)); exit 1'] };
   await client.services.create({ Name: 'app', Mode: { Global: {} }, TaskTemplate: { ContainerSpec } });
   await client.lab.step({ milliseconds: 60_000 });

@@ -1,12 +1,11 @@
 import { expect, it } from 'vitest';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { openSimulation } from '../../../test/testing/simulation';
 import { deployStack, loadStack } from '../../stack';
-import { TrialCluster } from '../copy/trial-cluster';
 import { pollStack } from './poll-stack';
 import { waitForStack } from './wait';
 
 it('a wait that has seen the stack before knows an earlier fault, also after its tasks have left the history', async () => {
-  const trial = await TrialCluster.open({ host: nodeTimers });
+  const trial = await openSimulation({ paused: true });
   const { client } = trial;
   const deploy = (tag: number) => {
     const text = `services: {web: {image: "acme/web:${tag}"}, old: {image: busybox, command: [sh, -c, "exit 3"]}}`;
@@ -24,7 +23,6 @@ it('a wait that has seen the stack before knows an earlier fault, also after its
   const options = { timeout: 20_000, clock, excuses: async ({ wasFailing = false }) => wasFailing };
   const known = await waitForStack(client, 'shop', { ...options, before });
   const guessed = await waitForStack(client, 'shop', options);
-  await trial.close();
 
   expect([known.wait?.excused, guessed.wait?.excused]).toEqual(['shop_old', '']);
 });
@@ -33,7 +31,7 @@ it.each([
   ['80', false],
   ['8080', true],
 ])('a wait lasts if a label changes, although no task does (port %s)', async (port, lasts) => {
-  const trial = await TrialCluster.open({ host: nodeTimers });
+  const trial = await openSimulation({ paused: true });
   const { client } = trial;
   const spec = (value: string) => ({
     Name: 'shop_web',
@@ -49,7 +47,6 @@ it.each([
   let now = 0;
   const clock = { now: () => now, sleep: (time: number) => trial.pass(time).then(() => (now += time)) };
   const { wait } = await waitForStack(client, 'shop', { timeout: 600_000, clock, before });
-  await trial.close();
 
   expect([wait?.outcome, now >= 29_000]).toEqual(['steady', lasts]);
 });

@@ -1,7 +1,5 @@
-import { expect, it, onTestFinished } from 'vitest';
-import { EngineClient } from '../../client/engine-client';
-import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { expect, it } from 'vitest';
+import { openSimulation } from '../../../test/testing/simulation';
 import { stackLabel } from '../../stack';
 import { judgeSwarm } from './judged';
 import { readForReport } from './read-for-report';
@@ -11,9 +9,7 @@ import { waitFor } from './testing/problems';
 
 /** Examines a swarm on which two stacks have the name `app` on one network. */
 async function reportWith(Env: string[]): Promise<Examination> {
-  const simulation = await openSimulation({ host: nodeTimers, paused: true });
-  onTestFinished(() => simulation.close());
-  const client = new EngineClient(simulation.transportFor('swarm-1'));
+  const { client } = await openSimulation({ paused: true });
 
   await client.networks.create({ Name: 'edge', Driver: 'overlay' });
   for (const stack of ['blog', 'shop']) {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { openSimulation } from '../../../test/testing/simulation';
 import type { EngineClient } from '../../client/engine-client';
 import { checkStacks } from '../../rules/check/check';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
@@ -9,7 +10,6 @@ import { loadStack } from '../../stack/compose/load';
 import { deployStack } from '../../stack/deploy/deploy';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { compareWithSwarm } from '../analysis/earlier';
-import { TrialCluster } from '../copy/trial-cluster';
 import { judge } from '../judge/judge';
 import { side } from '../judge/testing/problems';
 import { planText } from '../report/plan-text';
@@ -49,7 +49,7 @@ async function plan(stack: object, cluster: ClusterView, more: Partial<PlanOptio
  */
 async function swarmWith(stack: object): Promise<ClusterView> {
   const images = 'images: [{name: acme/bad, command: [serve], behaviour: {runsFor: 1s, exitCode: 3}}]';
-  const trial = await TrialCluster.open({ host: nodeTimers, nodes: 2, images });
+  const trial = await openSimulation({ paused: true, config: { nodes: 2, images } });
   await deployStack(trial.client, load(stack).config, { stack: 'shop' }, { read, out() {}, err() {} });
   await trial.pass(60_000);
   return readCluster(trial.client).finally(() => trial.close());

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { openSimulation } from '../../../test/testing/simulation';
 import type { Service } from '../../api';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { interpolateService } from '../../simulation/swarm/controlapi/service-defaults';
@@ -7,7 +8,6 @@ import { readCluster } from '../../stack/checks';
 import { loadStack } from '../../stack/compose/load';
 import { deployStack } from '../../stack/deploy/deploy';
 import { readCluster as readSwarm } from '../../stack/snapshot/read-swarm';
-import { TrialCluster } from '../copy/trial-cluster';
 import { planStack } from '../report/testing/planned';
 
 const load = (text: string) => loadStack({ files: [{ name: 'shop.yml', text }], folder: '/shop', env: {} });
@@ -27,7 +27,7 @@ networks: {front: {}}
 
 /** Returns the inspected state of a cluster that runs this stack file. */
 async function running(text: string): Promise<ClusterView> {
-  const trial = await TrialCluster.open({ host: nodeTimers });
+  const trial = await openSimulation({ paused: true });
   await deployStack(trial.client, load(text).config, { stack: 'shop' }, { read, out: () => {}, err: () => {} });
   await trial.pass(30_000);
   const { nodes, services, networks, secrets, configs } = trial.client;
@@ -38,7 +38,6 @@ async function running(text: string): Promise<ClusterView> {
     secrets: await secrets.list(),
     configs: await configs.list(),
   };
-  await trial.close();
   return view;
 }
 
@@ -73,13 +72,12 @@ describe("planning a stack's deployment", () => {
   });
 
   it("plan names the nodes of existing tasks, also when it starts from a simulation's exact state", async () => {
-    const trial = await TrialCluster.open({ host: nodeTimers });
+    const trial = await openSimulation({ paused: true });
     const loaded = load(shop('nginx:1.26'));
     await deployStack(trial.client, loaded.config, { stack: 'shop' }, { read, out: () => {}, err: () => {} });
     await trial.pass(30_000);
     const [state, cluster] = [await trial.client.lab.state(), await readSwarm(trial.client)];
     const names = cluster.nodes!.map(({ Description }) => Description.Hostname);
-    await trial.close();
     const smaller = load(shop('nginx:1.26').replace('replicas: 3', 'replicas: 2'));
     const { rollouts } = await planStack({ stack: 'shop', loaded: smaller, cluster, state, host: nodeTimers, read });
     expect(rollouts[0]!.tasks).toHaveLength(3);

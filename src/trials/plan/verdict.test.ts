@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { openSimulation } from '../../../test/testing/simulation';
 import type { EngineClient } from '../../client/engine-client';
 import { withoutCredentials } from '../../formats/credentials';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
@@ -7,7 +8,6 @@ import type { ClusterView } from '../../stack/checks';
 import { loadStack } from '../../stack/compose/load';
 import { deployStack } from '../../stack/deploy/deploy';
 import { readCluster } from '../../stack/snapshot/read-swarm';
-import { TrialCluster } from '../copy/trial-cluster';
 import { planText } from '../report/plan-text';
 import { planMarkdown } from '../report/testing/drawn';
 import type { PlanOptions } from '../report/testing/planned';
@@ -32,7 +32,7 @@ const changed = { environment: { A: '2' } };
  */
 async function swarmAfter(...stacks: object[]) {
   const images = 'images: [{name: acme/bad, command: [serve], behaviour: {runsFor: 1s, exitCode: 3}}]';
-  const trial = await TrialCluster.open({ host: nodeTimers, nodes: 1, images });
+  const trial = await openSimulation({ paused: true, config: { nodes: 1, images } });
   for (const stack of stacks) {
     await deployStack(
       trial.client,

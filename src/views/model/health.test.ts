@@ -1,8 +1,6 @@
 // Tests how rows, hovers and progress messages report unhealthy services.
 import { afterAll, expect, it, vi } from 'vitest';
-import { EngineClient } from '../../client/engine-client';
-import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { openSimulation } from '../../../test/testing/simulation';
 import { ClusterModel } from './cluster-model';
 import { followServices } from './follow';
 import { applyForm } from './forms/service-settings';
@@ -10,8 +8,8 @@ import { emptyService, withMode } from './forms/spec';
 import { ServiceRows } from './rows/service-rows';
 import { sicknessText } from './sickness';
 
-const simulation = await openSimulation({ host: nodeTimers, paused: true });
-const client = new EngineClient(simulation.transportFor('swarm-1'));
+const simulation = await openSimulation({ paused: true });
+const { client } = simulation;
 const model = new ClusterModel(client);
 await model.start();
 afterAll(() => {

@@ -1,9 +1,8 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import type { TestSimulation } from '../../../test/testing/simulation';
+import { openSimulation } from '../../../test/testing/simulation';
 import { withForceUpdate } from '../../api/spec-edits';
 import { EngineClient } from '../../client/engine-client';
-import type { OpenSimulation } from '../../client/simulation';
-import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { second } from '../../simulation/runtime';
 import { ClusterModel } from './cluster-model';
 import { listMissingRecords, readNetworkDbs } from './network-db';
@@ -11,7 +10,7 @@ import { NodeRows } from './rows/node-rows';
 import { colors } from './rows/rows';
 import { listUnevenServices } from './uneven-services';
 
-let simulation: OpenSimulation;
+let simulation: TestSimulation;
 let client: EngineClient;
 let model: ClusterModel;
 
@@ -29,8 +28,8 @@ const create = (Name: string, Constraints: string[] = []) =>
 const rows = () => new NodeRows(model).roots().map(({ description, icon }) => [description, icon.color]);
 
 beforeEach(async () => {
-  simulation = await openSimulation({ host: nodeTimers, paused: true });
-  client = new EngineClient(simulation.transportFor('swarm-1'));
+  simulation = await openSimulation({ paused: true });
+  client = simulation.client;
   model = new ClusterModel(client);
   await model.start();
   await client.networks.create({ Name: 'shop', Driver: 'overlay' });
@@ -39,7 +38,6 @@ beforeEach(async () => {
 });
 afterEach(async () => {
   model.stop();
-  await simulation.close();
 });
 
 it('a node that is off or cut off says so before the managers notice, and no longer once it is healed', async () => {

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
-import { TrialCluster } from '../../trials/copy/trial-cluster';
+import type { TestSimulation } from '../../../test/testing/simulation';
+import { openSimulation } from '../../../test/testing/simulation';
 import { ClusterModel } from './cluster-model';
 import { whyNoLog } from './logs';
 import { commandLink } from './markdown';
@@ -13,7 +13,7 @@ import { makeSickSwarm, sickServices } from './testing/sick-swarm';
 const sick = Object.keys(sickServices);
 const stacks = ['analytics', 'auth', 'blog', 'ci', 'edge', 'mail', 'monitoring', 'shop'];
 
-let trial: TrialCluster;
+let trial: TestSimulation;
 let model: ClusterModel;
 const settle = async (count: number) => {
   await trial.pass(60_000);
@@ -23,7 +23,7 @@ const settle = async (count: number) => {
   await vi.waitFor(() => expect(model.health.sick).toBe(count));
 };
 beforeAll(async () => {
-  trial = await TrialCluster.open({ host: nodeTimers });
+  trial = await openSimulation({ paused: true });
   await makeSickSwarm((request) => trial.client.transport.request(request));
   model = new ClusterModel(trial.client);
   await model.start();

@@ -1,6 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { makeSimulation } from '../../client/make-simulation';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { openSimulation } from '../../../test/testing/simulation';
 import { buildMissingPage } from '../service/page';
 import { Session } from '../session';
 import { adviceFor } from './advice';
@@ -17,7 +16,7 @@ let session: Session;
 let model: ClusterModel;
 
 async function open(managers: number) {
-  const simulation = await makeSimulation({ config: { nodes: 3, managers }, host: nodeTimers, paused: true });
+  const simulation = await openSimulation({ config: { nodes: 3, managers }, paused: true });
   session = new Session(async () => ({
     nodeNames: () => ['swarm-1', 'swarm-2', 'swarm-3'],
     transportFor: (node = 'swarm-1') => simulation.transportFor(node),

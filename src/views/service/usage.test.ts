@@ -1,10 +1,9 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { openSimulation } from '../../../test/testing/simulation';
 import type { ContainerStats } from '../../api';
 import { EngineClient } from '../../client/engine-client';
 import type { NodeEngine, NodeEngines } from '../../client/engines/node-engines';
-import { makeSimulation } from '../../client/make-simulation';
 import { say } from '../../formats/message';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { ClusterModel } from '../model/cluster-model';
 import type { Row } from '../model/rows/rows';
 import { measureTasks } from '../model/usage';
@@ -15,8 +14,8 @@ import { listUsage, ServiceUsage } from './usage';
 
 /** Opens the views on a swarm with one task on each node, which may use half a CPU and 64 MiB. */
 async function openSwarm(nodes = 3) {
-  const simulation = await makeSimulation({ config: { nodes }, host: nodeTimers, paused: true });
-  const client = new EngineClient(simulation.transportFor('swarm-1'));
+  const simulation = await openSimulation({ config: { nodes }, paused: true });
+  const { client } = simulation;
   const Resources = { Limits: { NanoCPUs: 5e8, MemoryBytes: 64 * 2 ** 20 } };
   const TaskTemplate = { ContainerSpec: { Image: 'nginx' }, Resources };
   const { ID } = await client.services.create({ Name: 'web', TaskTemplate, Mode: { Global: {} } });

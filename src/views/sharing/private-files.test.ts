@@ -1,10 +1,8 @@
 import fs from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { EngineClient } from '../../client/engine-client';
-import { openSimulation } from '../../client/simulation';
+import { openSimulation } from '../../../test/testing/simulation';
 import { scriptFolder } from '../../program/sh/testing/run';
 import { FileSink } from '../../simulation/engine/listeners/file-sink';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { listenHttp } from '../../simulation/engine/listeners/http-listener';
 import { memoryDisk } from '../../stack/project/testing/memory-disk';
 import { toFile } from './file';
@@ -16,11 +14,11 @@ const { cwd: stored } = scriptFolder();
 /** Runs a script on a stored swarm, and returns its journal. */
 async function session(name: string, script: string) {
   const sink = new FileSink(`${stored}/${name}`);
-  const swarm = await openSimulation({ config: { nodes: 1 }, host: nodeTimers, speed: 200, sink, reopen: true });
+  const swarm = await openSimulation({ config: { nodes: 1 }, speed: 200, sink, reopen: true });
   const place = { kind: 'tcp', host: '127.0.0.1', port: 0 } as const;
   const listener = await listenHttp(place, (request) => swarm.live.request('swarm-1', request));
   const ran = await run(script, '--host', listener.address);
-  const journal = await new EngineClient(swarm.transportFor('swarm-1')).lab.journal();
+  const journal = await swarm.client.lab.journal();
   await listener.close();
   await swarm.live.store();
   await swarm.close();

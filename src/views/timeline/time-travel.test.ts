@@ -1,19 +1,17 @@
-import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { EngineClient } from '../../client/engine-client';
-import type { OpenSimulation, OpenSimulationOptions } from '../../client/simulation';
-import { openSimulation } from '../../client/simulation';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { folderWith } from '../../../test/testing/folder';
+import type { TestSimulation } from '../../../test/testing/simulation';
+import { openSimulation } from '../../../test/testing/simulation';
+import type { OpenSimulationOptions } from '../../client/simulation';
 import { BranchFiles } from '../../simulation/engine/listeners/branch-files';
 import { FileSink } from '../../simulation/engine/listeners/file-sink';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { second } from '../../simulation/runtime';
 import { ClusterModel } from '../model/cluster-model';
 import { Session } from '../session';
 import { TimeTravel } from './time-travel';
 
-let simulation: OpenSimulation;
+let simulation: TestSimulation;
 let session: Session;
 let model: ClusterModel;
 let travel: TimeTravel;
@@ -26,7 +24,7 @@ async function begin(
   options: Partial<OpenSimulationOptions> = {},
   names = ['one', 'two', 'three'],
 ): Promise<() => Promise<void>> {
-  simulation = await openSimulation({ host: nodeTimers, paused: true, ...options });
+  simulation = await openSimulation({ paused: true, ...options });
   session = new Session(async () => ({
     simulated: true,
     nodeNames: () => simulation.cluster.engines.map(({ name }) => name),
@@ -246,7 +244,7 @@ describe('Undo', () => {
   });
 
   it("takes another program's burst of requests for one change, and stops at the start of the history", async () => {
-    const program = new EngineClient(simulation.transportFor('swarm-1'));
+    const program = simulation.client;
     await program.services.create(service('a'));
     await program.services.create(service('b'));
 
@@ -260,8 +258,7 @@ describe('Undo', () => {
 });
 
 it('Undo finds the changes of a saved swarm after Redo, after another Undo, and after a restart', async () => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'undo-'));
-  onTestFinished(() => fs.rmSync(folder, { recursive: true, force: true }));
+  const folder = folderWith({});
   const file = path.join(folder, 'journal');
   const stored = () => ({ sink: new FileSink(file), branches: new BranchFiles(file), remembers: true });
   const undoneText = async () => [(await travel.undo())?.step];

@@ -1,7 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { EngineClient } from '../../client/engine-client';
-import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { openSimulation } from '../../../test/testing/simulation';
 import { ClusterModel } from '../model/cluster-model';
 import { makeSickSwarm, sickServices } from '../model/testing/sick-swarm';
 import { ColorSchemes } from './model/color-schemes';
@@ -9,12 +7,11 @@ import { Feed } from './model/feed';
 import { Keys } from './model/keys';
 
 it('the topology receives the unhealthy services, correct task counts, and one colour per stack', async () => {
-  const simulation = await openSimulation({ host: nodeTimers, paused: true });
-  const client = new EngineClient(simulation.transportFor('swarm-1'));
+  const simulation = await openSimulation({ paused: true });
+  const { client } = simulation;
   const model = new ClusterModel(client);
   onTestFinished(() => {
     model.stop();
-    return simulation.close();
   });
   await makeSickSwarm((request) => client.transport.request(request));
   await model.start();

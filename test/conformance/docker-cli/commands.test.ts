@@ -1,6 +1,4 @@
 import { execFileSync, spawn } from 'node:child_process';
-import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { HttpTransport } from '../../../src/client/node/http-transport';
@@ -8,6 +6,7 @@ import type { Transport } from '../../../src/client/transport';
 import { docker } from '../../../src/terminal/docker';
 import { helpLayout } from '../../../src/terminal/docker/testing/help-layout';
 import type { HostClock } from '../../../src/terminal/host-process';
+import { folderWith } from '../../testing/folder';
 import { recordedProcess } from './node-process';
 import type { Outcome } from './recording';
 import { readRecording, writeRecording } from './recording';
@@ -142,9 +141,8 @@ describe.skipIf(process.env.RECORD)('our docker CLI compared with recordings of 
   const clock: HostClock = { now: () => now, sleep: async () => {} };
 
   describe.each(scenarios)('docker commands: $name', (scenario) => {
-    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'docker-cli-'));
+    const folder = folderWith({});
     const place = { folder, host: `unix://${folder}/swarm-1.sock` };
-    afterAll(() => fs.rmSync(folder, { recursive: true, force: true }));
 
     it.each(numbered(scenario))("prints the real docker CLI's recorded output for: %s", async (_line, index) => {
       const { tape, ...expected } = outcomes[scenario.name]![index]!;

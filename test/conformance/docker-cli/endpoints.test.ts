@@ -1,20 +1,19 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import type { Transport } from '../../../src/client/transport';
 import { docker } from '../../../src/terminal/docker';
 import type { EngineTls } from '../../../src/terminal/host-process';
+import { folderWith } from '../../testing/folder';
 import { recordedProcess } from './node-process';
 
 let home: string;
 beforeAll(() => {
-  home = fs.mkdtempSync(path.join(os.tmpdir(), 'docker-endpoints-'));
+  home = folderWith({});
   const certificates = path.join(home, 'certs');
   fs.mkdirSync(certificates);
   for (const name of ['ca', 'cert', 'key']) fs.writeFileSync(path.join(certificates, `${name}.pem`), `${name}!`);
 });
-afterAll(() => fs.rmSync(home, { recursive: true }));
 
 /**
  * Runs a command against an engine that never answers. Returns the address and TLS settings that it used, and its

@@ -1,14 +1,13 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { OpenSimulation } from '../../../src/client/simulation';
-import { openSimulation } from '../../../src/client/simulation';
-import { nodeTimers } from '../../../src/simulation/engine/listeners/host-timers';
 import { docker } from '../../../src/terminal/docker';
+import type { TestSimulation } from '../../testing/simulation';
+import { openSimulation } from '../../testing/simulation';
 import { recordedProcess } from './node-process';
 
-let simulation: OpenSimulation;
+let simulation: TestSimulation;
 beforeAll(async () => {
   const config = { profile: '29', registry: 'offline', nodes: 1 } as const;
-  simulation = await openSimulation({ config, host: nodeTimers, speed: 100 });
+  simulation = await openSimulation({ config, speed: 100 });
   await run('run', '-d', '--name', 'plain', 'alpine');
   await run('network', 'create', '-d', 'overlay', 'back');
   await run('service', 'create', '--detach', '--name', 'web', '--network', 'back', 'nginx');

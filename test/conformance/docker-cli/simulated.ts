@@ -1,15 +1,13 @@
 import '../../../src/imitations/guests/install';
-import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { OpenSimulation } from '../../../src/client/simulation';
-import { openSimulation } from '../../../src/client/simulation';
-import { nodeTimers } from '../../../src/simulation/engine/listeners/host-timers';
 import type { HttpListener } from '../../../src/simulation/engine/listeners/http-listener';
 import { listenHttp } from '../../../src/simulation/engine/listeners/http-listener';
 import { useShellLibrary } from '../../../src/simulation/engine/listeners/shell-library';
 import type { HostClock } from '../../../src/terminal/host-process';
+import { folderWith } from '../../testing/folder';
+import { openSimulation } from '../../testing/simulation';
 
 /** The simulation's start time, so far in the past that printed ages don't change during a test. */
 const start = Date.UTC(2015, 0, 1) * 1_000;
@@ -27,10 +25,9 @@ export class Simulated {
 
   static async open(running: boolean): Promise<Simulated> {
     useShellLibrary();
-    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'docker-cli-'));
+    const folder = folderWith({});
     const simulation = await openSimulation({
       config: { profile: '28', start, kernelVersion: '6.1.0' },
-      host: nodeTimers,
       paused: !running,
       speed: 10,
     });
@@ -76,6 +73,5 @@ export class Simulated {
   async close(): Promise<void> {
     await Promise.all(this.listeners.map((listener) => listener.close()));
     await this.simulation.close();
-    fs.rmSync(this.folder, { recursive: true, force: true });
   }
 }

@@ -1,28 +1,24 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { sh } from '../../../src/program/sh';
 import { onRecordedEngine } from '../../../src/program/sh/testing/run';
+import { folderWith } from '../../testing/folder';
 
 /**
  * Runs `swarmscope sh` in a temporary folder with copies of `files`. Returns all output, followed by the exit status.
  */
 export async function runShell(args: readonly string[], files: readonly string[], folder = 'shop'): Promise<string> {
-  const outer = fs.mkdtempSync(path.join(os.tmpdir(), 'shell-'));
+  const outer = folderWith({});
   const cwd = path.join(outer, folder);
   fs.mkdirSync(cwd);
-  try {
-    for (const file of files) fs.copyFileSync(file, path.join(cwd, path.basename(file)));
-    const decoder = new TextDecoder();
-    let text = '';
-    const write = (bytes: Uint8Array): void => {
-      text += decoder.decode(bytes, { stream: true });
-    };
-    const status = await sh(onRecordedEngine(args), { cwd, stdout: write, stderr: write });
-    return `${text}exit status ${status}\n`;
-  } finally {
-    fs.rmSync(outer, { recursive: true });
-  }
+  for (const file of files) fs.copyFileSync(file, path.join(cwd, path.basename(file)));
+  const decoder = new TextDecoder();
+  let text = '';
+  const write = (bytes: Uint8Array): void => {
+    text += decoder.decode(bytes, { stream: true });
+  };
+  const status = await sh(onRecordedEngine(args), { cwd, stdout: write, stderr: write });
+  return `${text}exit status ${status}\n`;
 }
 
 /** Masks output that unrelated changes to the simulation would alter: IDs, random numbers, ages and progress lines. */

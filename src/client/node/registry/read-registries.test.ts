@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { folderWith } from '../../../program/testing/run';
+import { folderWith } from '../../../../test/testing/folder';
 import type { RegistryQuestion } from '../../registry/records';
 import { proxyFor } from './proxy';
 import type { ReadingOptions } from './read-registries';

@@ -3,10 +3,10 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import http from 'node:http';
 import type { AddressInfo } from 'node:net';
-import os from 'node:os';
 import path from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { folderWith } from '../../../../test/testing/folder';
 import { sh } from '../../../program/sh';
 
 const engine = http.createServer((_, response) => response.writeHead(404).end('{"message":"page not found"}'));
@@ -15,11 +15,10 @@ let cwd = '';
 beforeAll(() => once(engine.listen(0, '127.0.0.1'), 'listening'));
 afterAll(() => engine.close().closeAllConnections());
 beforeEach(() => {
-  cwd = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'real-files-')));
+  cwd = folderWith({});
 });
 afterEach(() => {
   vi.restoreAllMocks();
-  fs.rmSync(cwd, { recursive: true });
 });
 
 async function run(script: string): Promise<string> {

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { folderWith } from '../../../../test/testing/folder';
 import { english } from '../../../formats/message';
 import { checkStacks } from '../../../rules/check/check';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
@@ -86,8 +86,7 @@ configs: {site: {file: site.conf}}`,
   );
 
   it("reads a bind mount's unsaved text", async () => {
-    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'preview-'));
-    onTestFinished(() => fs.rmSync(folder, { recursive: true }));
+    const folder = folderWith({});
     const file = path.join(folder, 'app.ini');
     fs.writeFileSync(file, 'cache = cache:6379');
     const files = { 'shop.yml': shop('back').replace(/environment.*/, `volumes: ["${file}:/app.ini"]`) };

@@ -1,7 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { EngineClient } from '../../../client/engine-client';
-import { makeSimulation } from '../../../client/make-simulation';
-import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
+import { openSimulation } from '../../../../test/testing/simulation';
 import { ClusterModel } from '../../../views/model/cluster-model';
 import { followServices } from '../../../views/model/follow';
 import { applyForm } from '../../../views/model/forms/service-settings';
@@ -14,9 +12,7 @@ type Form = Record<string, unknown>;
 const crash = { image: 'alpine', args: ['false'] };
 
 async function open(form: Form) {
-  const simulation = await makeSimulation({ config: { nodes: 3 }, host: nodeTimers, paused: true, remembers: true });
-  onTestFinished(() => simulation.close());
-  const client = new EngineClient(simulation.transportFor('swarm-1'));
+  const { client } = await openSimulation({ config: { nodes: 3 }, paused: true, remembers: true });
   const { services, lab } = client;
   const { ID } = await services.create(applyForm(emptyService('web'), { image: 'nginx:1.27', replicas: 3, ...form }));
   await lab.step({ milliseconds: 60_000 });

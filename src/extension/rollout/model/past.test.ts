@@ -1,11 +1,10 @@
 import { expect, it } from 'vitest';
-import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
-import { TrialCluster } from '../../../trials/copy/trial-cluster';
+import { openSimulation } from '../../../../test/testing/simulation';
 import { configOfUpdate, pastUpdate, updateStarts } from './past';
 import { chartOf } from './rollout-chart';
 
 it("ORCH-85: the rollout chart rebuilds past updates and rollbacks from the simulation's history", async () => {
-  const trial = await TrialCluster.open({ host: nodeTimers });
+  const trial = await openSimulation({ paused: true });
   const spec = (Image: string) => ({
     Name: 'web',
     TaskTemplate: { ContainerSpec: { Image } },
@@ -42,5 +41,4 @@ it("ORCH-85: the rollout chart rebuilds past updates and rollbacks from the simu
   const rollback = chartOf(pastUpdate(past, starts[2]!)!, undefined);
   expect(rollback.rows.map(({ bars }) => bars.map(({ fresh }) => fresh))).toEqual(Array(3).fill([false, true]));
   expect(configOfUpdate(past, starts[1]!)).toMatchObject({ Parallelism: 2, Order: 'start-first' });
-  await trial.close();
 });

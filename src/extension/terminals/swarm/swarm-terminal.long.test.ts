@@ -3,11 +3,11 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { folderWith } from '../../../../test/testing/folder';
+import type { TestSimulation } from '../../../../test/testing/simulation';
+import { openSimulation } from '../../../../test/testing/simulation';
 import { EngineClient } from '../../../client/engine-client';
-import type { OpenSimulation } from '../../../client/simulation';
-import { openSimulation } from '../../../client/simulation';
 import { EngineApiError } from '../../../client/transport';
-import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { History } from '../../../simulation/unix/line-editor/history';
 import type { EditedFile } from '../../../terminal/shell/machine';
 import type { ClientOptions } from '../../../views/session';
@@ -23,11 +23,11 @@ const { SwarmTerminal } = await import('./swarm-terminal');
 // The shell takes long to compile. Here, that time counts against no test's limit.
 await import('./shell-bundle');
 
-let simulation: OpenSimulation;
+let simulation: TestSimulation;
 let terminal: InstanceType<typeof SwarmTerminal>;
 let another: (node?: string) => InstanceType<typeof SwarmTerminal>;
 let shown = '';
-const storage = fs.mkdtempSync(`${os.tmpdir()}/storage-`);
+const storage = folderWith({});
 const faults: unknown[] = [];
 /** The mock real swarm. The editor shows it while `name` is set, and `asked` collects its requests. */
 const real = { name: undefined as string | undefined, asked: [] as string[], listeners: new Set<() => void>() };
@@ -36,7 +36,7 @@ const labListeners = new Set<(path: string) => void>();
 const past = { isShown: false };
 
 beforeAll(async () => {
-  simulation = await openSimulation({ host: nodeTimers, speed: 20 });
+  simulation = await openSimulation({ speed: 20 });
   const refuse = async ({ method, path }: { method: string; path: string }) => {
     real.asked.push(`${method} ${path}`);
     throw new EngineApiError(404, 'refused');
@@ -84,7 +84,6 @@ beforeAll(async () => {
 afterAll(async () => {
   terminal.close();
   await simulation.close();
-  fs.rmSync(storage, { recursive: true });
 });
 
 /** Types text, and waits until the following output matches `answer`. */
@@ -150,15 +149,14 @@ it('API-60: docker exec --detach-keys replaces the default detach keys', async (
 });
 
 it("a container on the first machine can read a bind-mounted file of the user's computer", async () => {
-  const folder = fs.mkdtempSync(`${os.tmpdir()}/mount-`);
+  const folder = folderWith({});
   fs.writeFileSync(`${folder}/my.conf`, 'from the editor\n');
   const text = await type(`docker run --rm -v ${folder}/my.conf:/c alpine cat /c\r`, /from the editor\r\n[\s\S]*\$ $/);
   expect(text).toContain('from the editor');
-  fs.rmSync(folder, { recursive: true });
 });
 
 it('containers can write to the workspace only if it is trusted and writeFiles is on', async () => {
-  const folder = fs.mkdtempSync(`${os.tmpdir()}/mount-`);
+  const folder = folderWith({});
   Object.assign(workspace, { workspaceFolders: [{ uri: { scheme: 'file', fsPath: folder } }] });
   const touch = (name: string) => terminal.run(`docker run --rm -v ${folder}:/d alpine touch /d/${name}`);
   await touch('by-default');
@@ -170,7 +168,6 @@ it('containers can write to the workspace only if it is trusted and writeFiles i
   editor.settings.writeFiles = false;
   await touch('off-again');
   expect(fs.readdirSync(folder)).toEqual(['allowed']);
-  fs.rmSync(folder, { recursive: true });
 });
 
 it("two terminals share the machines' system files, but not their jobs", async () => {
@@ -198,7 +195,7 @@ const output = async (command: string) =>
   )![1];
 
 it("after a rewind or reset, the terminal shows the machines' files as they were at that time", async () => {
-  const folder = fs.mkdtempSync(`${os.tmpdir()}/mount-`);
+  const folder = folderWith({});
   fs.writeFileSync(`${folder}/f`, 'mine\n');
   const mounted = `docker run --rm -v ${folder}/f:/f alpine cat /f`;
   const write = (text: string) =>
@@ -220,7 +217,6 @@ it("after a rewind or reset, the terminal shows the machines' files as they were
   // The new machine's change counter restarts at zero.
   await terminal.run('docker run --rm -v /data:/d alpine touch /d/new');
   expect(await output('ls /data')).toBe('new');
-  fs.rmSync(folder, { recursive: true });
 });
 
 it('files written in a terminal are saved in the present, even while the editor shows the past', async () => {
@@ -283,7 +279,7 @@ it("the terminal's own machine can be stopped or deleted by name, and hints say 
 
 it("a second terminal sees Vagrant's forwarded ports, a multipass machine's home and links in ~/.docker", async () => {
   await lab().reset();
-  const folder = fs.mkdtempSync(`${os.tmpdir()}/ports-`);
+  const folder = folderWith({});
   const lines = 'c.vm.box = "a"; c.vm.network "forwarded_port", guest: 2375, host: 4000';
   fs.writeFileSync(`${folder}/Vagrantfile`, `Vagrant.configure("2") { |c| ${lines} }`);
   const second = another();
@@ -296,7 +292,6 @@ it("a second terminal sees Vagrant's forwarded ports, a multipass machine's home
     await output(`cd ${folder}; ${looks}; for c in suspend resume halt; do vagrant $c > /dev/null; ${name}; done`),
   ).toBe('default 0 t 1 Cannot default Cannot');
   await lab().reset();
-  fs.rmSync(folder, { recursive: true });
 });
 
 it('a second terminal sees the same boot time and boot ID on the same machine', async () => {
@@ -328,7 +323,7 @@ it('the docker CLI inside a container works after a reset, and while the editor 
 });
 
 it("a second terminal keeps the first one's bind mounts in sync, without overwriting a container's files", async () => {
-  const folder = fs.mkdtempSync(`${os.tmpdir()}/mount-`);
+  const folder = folderWith({});
   for (const name of ['edited', 'gone', 'theirs']) fs.writeFileSync(`${folder}/${name}`, 'old\n');
   await terminal.run(
     `docker run -d --name kept -v ${folder}:/d alpine sh -c 'echo its | tee /d/theirs > /d/made; sleep 1d'`,
@@ -343,7 +338,6 @@ it("a second terminal keeps the first one's bind mounts in sync, without overwri
   await far.run(`docker run -q --rm -v ${folder}/edited:/f alpine cat /f > /seen`);
   for (const one of [second, far]) one.close();
   expect(await output('cat /seen; ssh swarm-2 cat /seen')).toBe('edited:new made:its theirs:its new');
-  fs.rmSync(folder, { recursive: true });
 });
 
 it('files written in an SSH session are saved on the machine after each command, before logout', async () => {
@@ -387,7 +381,7 @@ it('ssh-keygen, passwd and adduser prompt for a password without echoing it', as
 });
 
 it("a login shell reads the simulated machine's .bashrc, shows prompts, and ends with logout", async () => {
-  const folder = fs.mkdtempSync(`${os.tmpdir()}/home-`);
+  const folder = folderWith({});
   fs.writeFileSync(`${folder}/.bashrc`, 'echo REAL\n');
   expect(await type(`HOME=${folder} bash -l\r`, /\n.*[$#] $/)).not.toContain('REAL');
   await type('logout 3\r', /\[3\] \$ $/);
@@ -399,7 +393,6 @@ it("a login shell reads the simulated machine's .bashrc, shows prompts, and ends
   await type('n\r', /Aborted[\s\S]*[$#] $/);
   await type('logout\r', /swarm-1.*\$ $/);
   await type('logout\r', /not login shell[\s\S]*\$ $/);
-  fs.rmSync(folder, { recursive: true });
 });
 
 it("Start Over ends the terminal's background jobs", async () => {

@@ -1,27 +1,26 @@
 // Tests that Vagrant's synced folders keep working after a swarm is stored and reopened.
 import fs from 'node:fs';
-import os from 'node:os';
 import { expect, it } from 'vitest';
+import { folderWith } from '../../../../test/testing/folder';
+import { openSimulation } from '../../../../test/testing/simulation';
 import { EngineClient } from '../../../client/engine-client';
-import { openSimulation } from '../../../client/simulation';
 import { scriptFolder } from '../../../program/sh/testing/run';
 import { FileSink } from '../../../simulation/engine/listeners/file-sink';
-import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { listenHttp } from '../../../simulation/engine/listeners/http-listener';
 
 const { cwd, run } = scriptFolder();
 
 it("after a swarm is reopened, synced folders keep machines' changes unless the user edited the file", async () => {
-  const stored = fs.mkdtempSync(`${os.tmpdir()}/stored-`);
+  const stored = folderWith({});
   const session = async (script: string, look = async (_: EngineClient) => {}) => {
     const sink = new FileSink(`${stored}/journal`);
-    const swarm = await openSimulation({ config: { nodes: 1 }, host: nodeTimers, speed: 1_000, sink, reopen: true });
+    const swarm = await openSimulation({ config: { nodes: 1 }, speed: 1_000, sink, reopen: true });
     const place = { kind: 'tcp', host: '127.0.0.1', port: 0 } as const;
     const listen = (name: string) => listenHttp(place, (request) => swarm.live.request(name, request));
     const [near, far] = [await listen('swarm-1'), await listen('default')];
     swarm.live.hosts.set('default', far.address);
     const { out } = await run(script, '--host', near.address);
-    await look(new EngineClient(swarm.transportFor('swarm-1')));
+    await look(swarm.client);
     await Promise.all([near.close(), far.close()]);
     await swarm.live.store();
     await swarm.close();
@@ -41,5 +40,4 @@ it("after a swarm is reopened, synced folders keep machines' changes unless the 
   expect(said).toBe('both:new made:its mine:new token:its\n'.repeat(2));
   expect(fs.readdirSync(cwd).sort()).toEqual(['Vagrantfile', 'both', 'gone', 'mine', 'token']);
   expect(fs.readFileSync(`${cwd}/token`, 'utf8')).toBe('old\n');
-  fs.rmSync(stored, { recursive: true });
 });

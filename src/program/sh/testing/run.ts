@@ -1,7 +1,4 @@
-import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
-import { afterAll } from 'vitest';
+import { folderWith } from '../../../../test/testing/folder';
 import { sh } from '../command';
 
 /** The result of a script whose output isn't a terminal. */
@@ -43,7 +40,6 @@ export async function runVerbatim(cwd: string, args: readonly string[]): Promise
 
 /** Creates a temporary folder for a test file, and a function that runs scripts there. */
 export function scriptFolder(): { cwd: string; run: (script: string, ...options: string[]) => Promise<ScriptResult> } {
-  const cwd = fs.mkdtempSync(path.join(os.tmpdir(), 'script-'));
-  afterAll(() => fs.rmSync(cwd, { recursive: true }));
+  const cwd = folderWith({});
   return { cwd, run: (script, ...options) => runScript(cwd, script, ...options) };
 }

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs/promises';
-import os from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { folderWith } from '../../../../test/testing/folder';
 import type { Service } from '../../../api';
 import { second } from '../../runtime';
 import { writeTar } from '../../unix/archive/tar';
@@ -18,10 +18,9 @@ import type { Lines } from './lines';
 let folder: string;
 let file: string;
 beforeEach(async () => {
-  folder = await fs.mkdtemp(path.join(os.tmpdir(), 'journal-'));
+  folder = folderWith({});
   file = path.join(folder, 'cluster.jsonl');
 });
-afterEach(() => fs.rm(folder, { recursive: true, force: true }));
 
 /** Limits the size of this process's files, which is the closest that a test gets to a full disk. */
 function limit(bytes: number | 'unlimited'): void {

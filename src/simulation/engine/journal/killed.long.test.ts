@@ -1,7 +1,7 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { folderWith } from '../../../../test/testing/folder';
 import type { Service, Task } from '../../../api';
 import { Random, second } from '../../runtime';
 import { defaultConfig } from '../config';
@@ -15,7 +15,7 @@ const get = async (live: LiveCluster, path: string) =>
 
 describe('recovery after the process is killed', () => {
   it('after a kill, a replay restores all changes since the stored state, with tasks on the same nodes', async () => {
-    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'killed-'));
+    const folder = folderWith({});
     const here = path.join(folder, 'here');
     const live = await LiveCluster.create({ ...options, sink: new FileSink(path.join(here, 'journal')) });
     const pass = (seconds: number) => live.pacer.advanceTo(live.cluster.sim.now + seconds * second);
@@ -59,11 +59,10 @@ describe('recovery after the process is killed', () => {
     expect(await seen(again.live)).toEqual(before);
     await again.live.close();
     await live.close();
-    fs.rmSync(folder, { recursive: true });
   });
 
   it('after a long replay, the cluster stores its state at once, so that the next replay is short', async () => {
-    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'killed-'));
+    const folder = folderWith({});
     const file = path.join(folder, 'killed');
     const live = await LiveCluster.create({ ...options, sink: new FileSink(path.join(folder, 'journal')) });
     const headers = { 'content-type': 'application/json' };
@@ -77,11 +76,10 @@ describe('recovery after the process is killed', () => {
     await expect.poll(() => fs.readFileSync(file, 'utf8')).not.toContain('"method"');
     expect(await get(again.live, '/configs')).toHaveLength(120);
     await again.live.close();
-    fs.rmSync(folder, { recursive: true });
   });
 
   it('a kill at a random moment loses no acknowledged change, even while a state is being stored', async () => {
-    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'killed-'));
+    const folder = folderWith({});
     const random = new Random(7);
     const live = await LiveCluster.create({ ...options, sink: new FileSink(path.join(folder, 'here', 'journal')) });
     /** The services acknowledged so far, by name. */
@@ -130,11 +128,10 @@ describe('recovery after the process is killed', () => {
       await again.live.close();
     }
     await live.close();
-    fs.rmSync(folder, { recursive: true });
   });
 
   it('while a journal is being replaced, the file always holds the whole old or the whole new journal', async () => {
-    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'killed-'));
+    const folder = folderWith({});
     const file = path.join(folder, 'cluster.jsonl');
     const sink = new FileSink(file);
     await sink.replace(['old 1', 'old 2']);

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { folderWith } from '../../../../test/testing/folder';
 import { EngineClient } from '../../../client/engine-client';
 import type { OpenSimulation, OpenSimulationOptions } from '../../../client/simulation';
 import { openSimulation } from '../../../client/simulation';
@@ -15,12 +15,11 @@ import { ReplayMarker } from '../listeners/replay-marker';
 let folder: string;
 const opened: OpenSimulation[] = [];
 beforeEach(() => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'recovery-'));
+  folder = folderWith({});
 });
 afterEach(async () => {
   vi.restoreAllMocks();
   for (const one of opened.splice(0)) await one.close();
-  fs.rmSync(folder, { recursive: true });
 });
 
 /** Opens a simulation from a journal file with this text, as after the program was killed. */

@@ -1,11 +1,10 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
+import { folderWith } from '../../../../test/testing/folder';
 import { FileLines } from './file-lines';
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'lines-'));
-afterAll(() => fs.rmSync(folder, { recursive: true }));
+const folder = folderWith({});
 
 /** One line is longer than a read chunk, and multi-byte characters straddle the chunks. */
 const lines = Array.from({ length: 400 }, (_, number) =>

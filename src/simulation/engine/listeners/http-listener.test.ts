@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import net from 'node:net';
-import os from 'node:os';
 import path from 'node:path';
 import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
+import { folderWith } from '../../../../test/testing/folder';
 import { LazyBytes } from '../../../formats/lazy-bytes';
 import type { EngineRequest, EngineResponse, StreamSink } from '../http';
 import { formatListenAddress, parseListenAddress } from './hosts';
@@ -18,14 +18,13 @@ let heard: EngineRequest[];
 let answer: (request: EngineRequest) => Promise<EngineResponse>;
 
 beforeEach(() => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'door-'));
+  folder = folderWith({});
   heard = [];
   answer = async () => ({ status: 200, headers: { 'Content-Type': 'application/json' }, json: { fine: true } });
 });
 afterEach(async () => {
   await listener?.close();
   listener = undefined;
-  fs.rmSync(folder, { recursive: true, force: true });
 });
 
 const socketPath = () => path.join(folder, 'docker.sock');

@@ -1,10 +1,10 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs/promises';
-import os from 'node:os';
 import path from 'node:path';
 import esbuild from 'esbuild';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { folderWith } from '../../../../test/testing/folder';
 import { FileSink } from './file-sink';
 import { readJournalFile } from './journal-file';
 import { lock, ownsLock } from './lock';
@@ -13,10 +13,9 @@ import { makeFolder } from './make-folder';
 let folder: string;
 let file: string;
 beforeEach(async () => {
-  folder = await fs.mkdtemp(path.join(os.tmpdir(), 'lock-'));
+  folder = folderWith({});
   file = path.join(folder, 'lock');
 });
-afterEach(() => fs.rm(folder, { recursive: true, force: true }));
 
 /** The `unshare` flags for a new PID namespace that shares the folder, like another container. */
 const elsewhere = ['--user', '--map-root-user', '--pid', '--fork', '--mount-proc', '--kill-child'];

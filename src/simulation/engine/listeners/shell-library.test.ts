@@ -1,13 +1,13 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { folderWith } from '../../../../test/testing/folder';
 import { parseShell } from '../../unix/shell/syntax';
 import { loadShellLibrary } from './shell-library';
 import { packedLibrary } from './testing/packed-library';
 
 it('loading the shell library does not block the event loop, and the shell parser then works', async () => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'library-'));
+  const folder = folderWith({});
   const file = path.join(folder, 'just-bash.js.gz');
   fs.writeFileSync(file, packedLibrary());
   let turns = 0;

@@ -1,7 +1,7 @@
 import fs from 'node:fs/promises';
-import os from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
+import { folderWith } from '../../../../test/testing/folder';
 import type { LabServicePast, LabTimeline, Service, Task } from '../../../api';
 import { second, timestamp } from '../../runtime';
 import { defaultConfig } from '../config';
@@ -15,9 +15,8 @@ import { momentHeader } from './moment';
 
 let file: string;
 beforeEach(async () => {
-  file = path.join(await fs.mkdtemp(path.join(os.tmpdir(), 'memory-')), 'journal');
+  file = path.join(folderWith({}), 'journal');
 });
-afterEach(() => fs.rm(path.dirname(file), { recursive: true }));
 
 const open = async (nodes = 3, more: Partial<LiveOptions> = {}) => {
   const config = { ...defaultConfig, nodes };

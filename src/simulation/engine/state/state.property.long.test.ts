@@ -1,7 +1,7 @@
 import fs from 'node:fs/promises';
-import os from 'node:os';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { folderWith } from '../../../../test/testing/folder';
 import { minute } from '../../runtime';
 import type { Cluster } from '../cluster';
 import { defaultConfig } from '../config';
@@ -69,7 +69,7 @@ describe('any stored cluster', () => {
   it.each([2, 9, 11, 14, 20])(
     'a random stored cluster reads the same when another release opens it, and keeps running (seed %i)',
     async (seed) => {
-      const folder = await fs.mkdtemp(path.join(os.tmpdir(), 'any-stored-'));
+      const folder = folderWith({});
       const file = path.join(folder, 'journal');
       const history = await RandomHistory.begin(seed, new FileSink(file));
       await history.live(30);
@@ -86,7 +86,6 @@ describe('any stored cluster', () => {
       live = await reopened(live, file, seed);
       expect(settled(live.cluster)).toEqual(expect.arrayContaining(settled(cluster)));
       await live.close();
-      await fs.rm(folder, { recursive: true });
     },
   );
 });

@@ -1,15 +1,13 @@
 import { expect, it } from 'vitest';
-import { EngineClient } from '../../../client/engine-client';
-import { openSimulation } from '../../../client/simulation';
+import { openSimulation } from '../../../../test/testing/simulation';
 import { hostPrograms } from '../../../imitations/machine-tools/shell-programs';
-import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { noInput } from '../../../simulation/unix';
 import { startShell } from '../../shell/shell';
 import { testMachine } from '../../shell/testing/testbed';
 
 it('stack deploy in a terminal warns only once about an image that was never built', async () => {
-  const simulation = await openSimulation({ config: { nodes: 1, profile: '28' }, host: nodeTimers, speed: 1_000 });
-  const engine = new EngineClient(simulation.transportFor('swarm-1'));
+  const simulation = await openSimulation({ config: { nodes: 1, profile: '28' }, speed: 1_000 });
+  const engine = simulation.client;
   const deploy = `echo 'services: {a: {image: 127.0.0.1:3000/shop, build: .}}' | docker stack deploy -dc - s`;
   let shown = '';
   const show = (text: string) => (shown += text);

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { EngineClient } from '../../../client/engine-client';
-import { openSimulation } from '../../../client/simulation';
+import { openSimulation } from '../../../../test/testing/simulation';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { firstUnmetExpectation, LessonProgress } from './lesson-progress';
 import { readLesson } from './read-lesson';
@@ -104,8 +103,7 @@ it('goals about containers, volumes, power and faults hold only while they are t
   const { lesson, problems } = readLesson(`# Old\n<!-- cluster\nera: 1.10\n-->\n${steps.join('')}`);
   expect([problems, lesson.cluster.era]).toEqual([[], '1.10']);
 
-  const simulation = await openSimulation({ config: lesson.cluster, host: nodeTimers, paused: true });
-  const client = new EngineClient(simulation.transportFor('swarm-1'));
+  const { client } = await openSimulation({ config: lesson.cluster, paused: true });
   await client.volumes.create('notes');
   await client.lab.power('swarm-2', 'off');
   await client.lab.addFault({ kind: 'registry down' });
@@ -122,13 +120,11 @@ it('goals about containers, volumes, power and faults hold only while they are t
     'there is no fault "slow node"',
     'a fault is still active: registry down',
   ]);
-  await simulation.close();
 });
 
 it("a lesson's steps are marked as done in order, when their expectations are met", async () => {
   const { lesson } = readLesson(text);
-  const simulation = await openSimulation({ config: lesson.cluster, host: nodeTimers, speed: 1 });
-  const client = new EngineClient(simulation.transportFor('swarm-1'));
+  const { client } = await openSimulation({ config: lesson.cluster, speed: 1 });
   const changes = { resolve: () => {} };
   let waited = 0;
   const host = { ...nodeTimers, now: () => nodeTimers.now() + waited };
@@ -146,5 +142,4 @@ it("a lesson's steps are marked as done in order, when their expectations are me
   await next();
   expect(progress).toMatchObject({ done: 2, isOver: true, missing: undefined, offersHint: false });
   progress.stop();
-  await simulation.close();
 });

@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { openSimulation } from '../../../../test/testing/simulation';
 import { english } from '../../../formats/message';
 import type { DataPlace } from '../../../observation/data/mounts';
 import { checkStacks } from '../../../rules/check/check';
@@ -8,7 +9,6 @@ import { readCluster as describedCluster } from '../../../stack/checks';
 import { loadStack } from '../../../stack/compose/load';
 import { deployStack } from '../../../stack/deploy/deploy';
 import { readCluster } from '../../../stack/snapshot/read-swarm';
-import { TrialCluster } from '../../copy/trial-cluster';
 import { reportOfSnapshot } from '../../doctor/report';
 import { asJudged } from '../../doctor/testing/problems';
 import { whatIf } from '../../doctor/what-if';
@@ -44,14 +44,13 @@ const plan = (services: Services, cluster: ClusterView) =>
 /** Deploys each version of a stack in turn, and returns the swarm after each. */
 async function deployed(...versions: Services[]): Promise<ClusterView[]> {
   const nodes = [1, 2, 3].map((number) => ({ name: `swarm-${number}`, folders }));
-  const trial = await TrialCluster.open({ host, nodes });
+  const trial = await openSimulation({ host, paused: true, config: { nodes } });
   const views: ClusterView[] = [];
   for (const services of versions) {
     await deployStack(trial.client, load(services).config, { stack: 's' }, { read, out() {}, err() {} });
     await trial.pass(60_000);
     views.push(await readCluster(trial.client));
   }
-  await trial.close();
   return views;
 }
 

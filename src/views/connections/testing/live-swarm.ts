@@ -1,8 +1,7 @@
 import { onTestFinished, vi } from 'vitest';
+import { openSimulation } from '../../../../test/testing/simulation';
 import { EngineClient } from '../../../client/engine-client';
-import { makeSimulation } from '../../../client/make-simulation';
 import type { Transport, TransportRequest } from '../../../client/transport';
-import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { deployStack } from '../../../stack/deploy/deploy';
 import type { Services } from '../../../trials/connections/testing/stacks';
 import { stackOf } from '../../../trials/connections/testing/stacks';
@@ -13,7 +12,7 @@ import { runInThisThread } from './run-trial';
 
 /** Opens the views on a paused swarm for one test. With `isReal`, they find no `/lab` routes, as on a real engine. */
 export async function openLiveSwarm(isReal = false) {
-  const simulation = await makeSimulation({ config: { nodes: 3 }, host: nodeTimers, paused: true, remembers: true });
+  const simulation = await openSimulation({ config: { nodes: 3 }, paused: true, remembers: true });
   const manager = simulation.transportFor('swarm-1');
   const direct = new EngineClient(manager);
 

@@ -1,9 +1,7 @@
 import { expect } from 'vitest';
+import { openSimulation } from '../../../../test/testing/simulation';
 import type { ServiceSpec } from '../../../api';
-import { EngineClient } from '../../../client/engine-client';
-import { openSimulation } from '../../../client/simulation';
 import type { ClusterConfig } from '../../../simulation/engine/config';
-import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { stackLabel } from '../../../stack/convert/namespace';
 import { sendSteps } from '../../connections/send-steps';
 import { noConnections } from '../../connections/testing/no-connections';
@@ -15,8 +13,8 @@ import { readFromPage } from '../protocol';
 
 /** Opens a DNS panel on a paused swarm without services. */
 export async function openEmptyPanel(config: Partial<ClusterConfig> = {}) {
-  const simulation = await openSimulation({ host: nodeTimers, paused: true, config });
-  const client = new EngineClient(simulation.transportFor('swarm-1'));
+  const simulation = await openSimulation({ paused: true, config });
+  const { client } = simulation;
   const model = new ClusterModel(client);
   const create = (Name: string, Target: string, Replicas: number, spec = {}, container = {}, Aliases: string[] = []) =>
     client.services.create({

@@ -1,8 +1,6 @@
 // VS Code closes a row's hover when it redraws the row, and drops the clicks on that row and on those below it.
 import { expect, it, onTestFinished } from 'vitest';
-import { EngineClient } from '../../../client/engine-client';
-import { makeSimulation } from '../../../client/make-simulation';
-import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
+import { openSimulation } from '../../../../test/testing/simulation';
 import { ClusterModel } from '../cluster-model';
 import { applyForm } from '../forms/service-settings';
 import { emptyService, withMode } from '../forms/spec';
@@ -14,13 +12,12 @@ import { replicasOf } from './service-rows';
 import { ServiceTree } from './service-tree';
 
 async function open(form: Record<string, unknown>) {
-  const simulation = await makeSimulation({ config: { nodes: 3 }, host: nodeTimers, paused: true });
-  const client = new EngineClient(simulation.transportFor('swarm-1'));
+  const simulation = await openSimulation({ config: { nodes: 3 }, paused: true });
+  const { client } = simulation;
   const model = new ClusterModel(client);
   await model.start();
   onTestFinished(() => {
     model.stop();
-    return simulation.close();
   });
 
   const { ID } = await client.services.create(

@@ -1,16 +1,16 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
+import type { TestSimulation } from '../../../../test/testing/simulation';
+import { openSimulation } from '../../../../test/testing/simulation';
 import { deployStack, loadStack } from '../../../stack';
-import { TrialCluster } from '../../../trials/copy/trial-cluster';
 import { ClusterModel } from '../cluster-model';
 import { serviceTooltip } from './service-rows';
 import { StackRows, stackNameOfRow } from './stack-rows';
 import { taskRow, taskTooltip } from './task-rows';
 
-let trial: TrialCluster;
+let trial: TestSimulation;
 let model: ClusterModel;
 beforeAll(async () => {
-  trial = await TrialCluster.open({ host: nodeTimers });
+  trial = await openSimulation({ paused: true });
   const text = 'services: {web: {image: nginx, deploy: {replicas: 2}}, db: {image: mongo}}';
   for (const stack of ['shop', 'blog']) {
     const { config } = loadStack({ files: [{ name: 's.yml', text }], folder: '/', env: {} });

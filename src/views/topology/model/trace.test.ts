@@ -1,8 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { TestSimulation } from '../../../../test/testing/simulation';
+import { openSimulation } from '../../../../test/testing/simulation';
 import { EngineClient } from '../../../client/engine-client';
-import type { OpenSimulation } from '../../../client/simulation';
-import { openSimulation } from '../../../client/simulation';
-import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { second } from '../../../simulation/runtime';
 import { ClusterModel } from '../../model/cluster-model';
 import { taskName } from '../../model/rows/task-rows';
@@ -12,15 +11,15 @@ import { Feed } from './feed';
 import { Keys } from './keys';
 import { dnsPath, httpPath, KeyLookup } from './trace';
 
-let simulation: OpenSimulation;
+let simulation: TestSimulation;
 let client: EngineClient;
 let model: ClusterModel;
 let places: KeyLookup;
 const keys = new Keys();
 
 beforeAll(async () => {
-  simulation = await openSimulation({ host: nodeTimers, paused: true });
-  client = new EngineClient(simulation.transportFor('swarm-1'));
+  simulation = await openSimulation({ paused: true });
+  client = simulation.client;
   await client.networks.create({ Name: 'backend', Driver: 'overlay' });
   const make = (Name: string, Replicas: number, ports: readonly number[]) =>
     client.services.create({

@@ -1,17 +1,15 @@
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { onTestFinished } from 'vitest';
+import { folderWith } from '../../../../../test/testing/folder';
 
 /** Texts by path. Null removes a file. */
 export type Edits = Readonly<Record<string, string | null>>;
 
 /** Makes a Git repository `shop` with one commit on `main`. It lasts as long as the test. */
 export function makeRepository(files: Edits) {
-  const home = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'git-')));
+  const home = folderWith({});
   const root = path.join(home, 'shop');
-  onTestFinished(() => fs.rmSync(home, { recursive: true }));
 
   const at = (name: string) => path.join(root, name);
   const env = { PATH: process.env.PATH, HOME: home, GIT_CONFIG_NOSYSTEM: '1' };

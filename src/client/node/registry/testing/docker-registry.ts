@@ -2,11 +2,11 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { hashSync } from 'bcryptjs';
 import { onTestFinished } from 'vitest';
+import { folderWith } from '../../../../../test/testing/folder';
 import type { MadeImage } from './images';
 import { basic } from './servers';
 
@@ -16,7 +16,7 @@ const listening = /listening on (127\.0\.0\.1:\d+)/;
 
 /** With `login`, as `user:password`, the registry refuses everybody else. */
 export async function dockerRegistry(login?: string) {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'registry-'));
+  const folder = folderWith({});
   const child = spawn('docker-registry', ['serve', writeSettings(folder, login)], {
     stdio: ['ignore', 'ignore', 'pipe'],
   });
@@ -27,7 +27,6 @@ export async function dockerRegistry(login?: string) {
   };
   onTestFinished(async () => {
     await stop();
-    fs.rmSync(folder, { recursive: true });
   });
 
   const host = await new Promise<string>((resolve, reject) => {

@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { folderWith } from '../../../../../test/testing/folder';
 import type { Files } from '../../../../simulation/unix/files';
 import { MemoryOverlay } from '../../memory-overlay';
 import { disk } from '../disk';
@@ -24,14 +24,13 @@ function fill(): void {
 }
 
 beforeEach(() => {
-  top = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'restore-')));
+  top = folderWith({});
   vi.stubEnv('XDG_STATE_HOME', path.join(top, 'state'));
   fill();
 });
 afterEach(() => {
   vi.unstubAllEnvs();
   vi.restoreAllMocks();
-  fs.rmSync(top, { recursive: true });
 });
 
 function treeOf(files: Files, mask = 0o777, place = at()): unknown {

@@ -1,15 +1,12 @@
 // Tests Python programs on the machine and in containers.
-import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
+import { folderWith } from '../../../../../test/testing/folder';
 import { runScript } from '../../../../program/sh/testing/run';
 
 let cwd: string;
 beforeEach(() => {
-  cwd = fs.mkdtempSync(path.join(os.tmpdir(), 'python-'));
+  cwd = folderWith({});
 });
-afterEach(() => fs.rmSync(cwd, { recursive: true }));
 
 it('python3 runs scripts on the machine, and simulated time passes while they sleep', async () => {
   const { out, err } = await runScript(

@@ -1,7 +1,6 @@
-import fs from 'node:fs/promises';
-import os from 'node:os';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { folderWith } from '../../../../../test/testing/folder';
 import { second } from '../../../runtime';
 import { defaultConfig } from '../../config';
 import { LiveCluster } from '../../lifecycle/live-cluster';
@@ -74,7 +73,7 @@ describe('a journal prepared for sharing', () => {
     for (const hidden of ['hunter', login, btoa('hunter2 hunter2'), btoa('other')]) expect(text).not.toContain(hidden);
     expect(text).toContain('MODE=fast');
     // Repeats the check after the swarm was stored and reopened, when the secrets are in its state.
-    const sink = new FileSink(path.join(await fs.mkdtemp(path.join(os.tmpdir(), 'secrets-')), 'journal'));
+    const sink = new FileSink(path.join(folderWith({}), 'journal'));
     const { live: stored } = await LiveCluster.restore(whole, { ...options, sink });
     await stored.store();
     const kept = await journalOf((await sink.read())!, sink.blobs);

@@ -1,8 +1,7 @@
 import { once } from 'node:events';
-import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { folderWith } from '../../../../../test/testing/folder';
 import type { ProfileName } from '../../../../api/profile';
 import { Lab } from '../../testing/lab';
 import type { HttpListener } from '../http-listener';
@@ -22,7 +21,7 @@ let clock: NodeJS.Timeout;
 let changes: string[];
 
 async function start(profile: ProfileName = '28'): Promise<void> {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'buildkit-'));
+  folder = folderWith({});
   lab = await Lab.create({ nodes: 1, profile });
   changes = [];
   const socket = path.join(folder, 'engine.sock');
@@ -40,7 +39,6 @@ afterEach(async () => {
   await buildx.close();
   await listener.close();
   await lab.live.close();
-  fs.rmSync(folder, { recursive: true });
 });
 
 const tags = async () => (await lab.get('/images/json')).flatMap(({ RepoTags }: { RepoTags: string[] }) => RepoTags);

@@ -1,9 +1,9 @@
+import { openSimulation } from '../../../../../test/testing/simulation';
 import { nodeTimers } from '../../../../simulation/engine/listeners/host-timers';
 import type { ClusterView } from '../../../../stack/checks';
 import { loadStack } from '../../../../stack/compose/load';
 import { deployStack } from '../../../../stack/deploy/deploy';
 import { readCluster } from '../../../../stack/snapshot/read-swarm';
-import { TrialCluster } from '../../../copy/trial-cluster';
 import type { PlanOptions } from '../../../report/testing/planned';
 
 const read = async () => new Uint8Array();
@@ -18,7 +18,7 @@ export function stackOptions(services: object, stack = 'shop'): PlanOptions {
 /** Deploys versions of the stack `shop` in turn, and reads the swarm. Only this swarm knows that acme/bad crashes. */
 export async function swarmAfter(...versions: object[]): Promise<ClusterView> {
   const images = 'images: [{name: acme/bad, command: [serve], behaviour: {runsFor: 1s, exitCode: 3}}]';
-  const swarm = await TrialCluster.open({ host: nodeTimers, nodes: 2, images });
+  const swarm = await openSimulation({ paused: true, config: { nodes: 2, images } });
 
   for (const services of versions) {
     await deployStack(
