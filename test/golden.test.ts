@@ -1,18 +1,19 @@
 // Keeps what the commands print for our examples and fixtures. After a change that you mean, run this test with `-u`.
 import fs from 'node:fs';
 import path from 'node:path';
+import { zip } from 'es-toolkit/array';
 import { expect, it } from 'vitest';
 import { check } from '../src/program/check';
-import { connections } from '../src/program/connections/command';
-import { doctor } from '../src/program/doctor';
 import { plan } from '../src/program/plan';
 import { makeChange } from '../src/program/testing/change';
+import type { Format } from '../src/program/testing/formats';
+import { runInFormats } from '../src/program/testing/formats';
 import { servedSwarm } from '../src/program/testing/served-swarm';
 import { deployStack } from '../src/stack/deploy/deploy';
 import { readStack } from '../src/stack/deploy/read';
 
 const root = path.resolve(import.meta.dirname, '..');
-const commands = { check, plan, connections, doctor };
+const commands = { check, plan };
 
 function filesIn(folder: string): Record<string, string> {
   const names = fs.readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' }).sort();
@@ -31,18 +32,30 @@ function jsonLines(value: unknown, at = ''): string[] {
   return Object.entries(JSON.parse(text)).flatMap(([key, part]) => jsonLines(part, `${at}.${key}`));
 }
 
+/** Returns a command's entry in a golden file. */
+function entryOf(line: string, { status, out, err }: { status: number; out: string; err: string }): string {
+  const shown = line.includes('json') && out ? `${jsonLines(JSON.parse(out)).join('\n')}\n` : out;
+  return `$ ${line}\n${shown}${err.replace(/^(?=.)/gm, '2> ')}status ${status}\n`;
+}
+
 function transcript(repository: ReturnType<typeof makeChange>) {
-  const parts: string[] = [];
   return {
-    async run(line: string, ...hidden: string[]) {
+    async run(line: string) {
       const [name, ...args] = line.split(' ');
-      const { status, out, err } = await repository.run(commands[name as keyof typeof commands], [...args, ...hidden]);
-      const shown = line.includes('json') && out ? `${jsonLines(JSON.parse(out)).join('\n')}\n` : out;
-      parts.push(`$ ${line}\n${shown}${err.replace(/^(?=.)/gm, '2> ')}status ${status}\n`);
+      return entryOf(line, await repository.run(commands[name as keyof typeof commands], args));
     },
 
-    async compare(name: string) {
-      const text = parts
+    /** Returns an entry for each format, all from one analysis. */
+    async draw(line: string, formats: Format[], ...hidden: string[]) {
+      const [name, ...args] = line.split(' ');
+      const results = await runInFormats(name, [...args, ...hidden], formats);
+      return results.map(({ format, ...result }) =>
+        entryOf(format === 'text' ? line : `${line} --format=${format}`, result),
+      );
+    },
+
+    async compare(name: string, entries: readonly unknown[]) {
+      const text = entries
         .join('\n')
         .replaceAll(repository.root, '.')
         .replaceAll(repository.git('rev-parse', '--short=7', 'HEAD').trim(), 'COMMIT')
@@ -55,25 +68,26 @@ function transcript(repository: ReturnType<typeof makeChange>) {
 }
 
 it.each(['talk', 'repository'])('the example %s', async (name) => {
-  const { run, compare } = transcript(makeChange(filesIn(`examples/${name}`)));
-  for (const command of ['check', 'plan', 'connections']) {
-    await run(command);
-    await run(`${command} --format=json`);
-  }
-  await compare(`example-${name}`);
+  const { run, draw, compare } = transcript(makeChange(filesIn(`examples/${name}`)));
+  await compare(`example-${name}`, [
+    await run('check'),
+    await run('check --format=json'),
+    ...(await draw('plan', ['text', 'json'])),
+    ...(await draw('connections', ['text', 'json'])),
+  ]);
 });
 
 it('each stack among the fixtures', async () => {
   const stacks = Object.entries(filesIn('test/fixtures/stacks')).filter(([name]) => name.endsWith('.yml'));
   const repository = makeChange({});
   const { run, compare } = transcript(repository);
+  const entries = [];
   for (const [name, text] of stacks) {
     repository.write({ [name]: text });
-    await run(`check ${name}`);
-    await run(`plan --stack app --assume --fail-on doubt ${name}`);
+    entries.push(await run(`check ${name}`), await run(`plan --stack app --assume --fail-on doubt ${name}`));
     repository.write({ [name]: null });
   }
-  await compare('fixtures');
+  await compare('fixtures', entries);
 });
 
 /** Each change replaces a text in the shop's stack file. */
@@ -94,7 +108,7 @@ const changes = {
 it.each(Object.entries(changes))('the change %s', async (name, [from = '', to = '']) => {
   const before = filesIn('test/fixtures/project');
   const repository = makeChange(before);
-  const { run, compare } = transcript(repository);
+  const { run, draw, compare } = transcript(repository);
   const { client, host } = await servedSwarm();
   const read = fs.promises.readFile;
   const deploy = async (stack: string) => {
@@ -107,17 +121,20 @@ it.each(Object.entries(changes))('the change %s', async (name, [from = '', to = 
   await deploy('shop');
   repository.write({ 'shop/stack.yml': before['shop/stack.yml']!.replace(from, to) });
 
-  for (const format of ['', ' --format=json']) {
-    await run(`check${format}`);
-    await run(`connections${format}`);
-    await run(`plan --base HEAD --fail-on harm${format}`);
-  }
-  await run('check --base HEAD');
-  await run('plan');
-  await run('plan --format=markdown --fail-on harm shop/stack.yml');
-  for (const format of ['', ' --format=json']) await run(`plan --fail-on harm shop/stack.yml${format}`, '--host', host);
+  const ofFiles = zip(
+    [await run('check'), await run('check --format=json')],
+    await draw('connections', ['text', 'json']),
+    await draw('plan --base HEAD --fail-on harm', ['text', 'json']),
+  );
+  const entries = [
+    ...ofFiles.flat(),
+    await run('check --base HEAD'),
+    await run('plan'),
+    await run('plan --format=markdown --fail-on harm shop/stack.yml'),
+    ...(await draw('plan --fail-on harm shop/stack.yml', ['text', 'json'], '--host', host)),
+  ];
 
   await deploy('shop');
-  for (const format of ['', ' --format=markdown', ' --format=json']) await run(`doctor${format}`, '--host', host);
-  await compare(`change-${name}`);
+  entries.push(...(await draw('doctor', ['text', 'markdown', 'json'], '--host', host)));
+  await compare(`change-${name}`, entries);
 });

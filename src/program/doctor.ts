@@ -69,12 +69,15 @@ const printers = {
   json: (judged: JudgedSwarm) => formatJson(swarmData(judged)),
 };
 
-export async function doctor(args: readonly string[]): Promise<number> {
+export function printJudged(judged: JudgedSwarm, format: Values['format']): void {
+  process.stdout.write(printers[format](judged));
+}
+
+export async function doctor(args: readonly string[], print = printJudged): Promise<number> {
   const { values: options, positionals } = readCommandLine('doctor', args);
   const values = { ...options, namesSwarm: true };
   if (values.help) return printHelp('doctor');
 
-  const print = printers[values.format];
   const ignored = readIgnoredCodes(values.ignore);
   const gate = readGate(values);
   const image = values['probe-image'];
@@ -109,7 +112,7 @@ export async function doctor(args: readonly string[]): Promise<number> {
     const judged = await work.finally(() => showProgress());
     if (!judged) return 130;
 
-    process.stdout.write(print(judged));
+    print(judged, values.format);
     for (const text of idleAcceptances(judged.judgements, gate.accept))
       printError(`--accept ${text} matches no problem`);
     return judged.status;

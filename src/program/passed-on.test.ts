@@ -11,6 +11,7 @@ import { exportCommand } from './export';
 import { isPassedOn } from './passed-on';
 import { plan } from './plan';
 import { snapshot } from './snapshot';
+import { runInFormats } from './testing/formats';
 import { run } from './testing/run';
 import { servedSwarm } from './testing/served-swarm';
 
@@ -99,6 +100,11 @@ async function outputOf(line: string): Promise<string> {
   return swarm.outputOf(commands[name as keyof typeof commands], ...rest.map((one) => one.replace('FILE', swarm.file)));
 }
 
+function expectNothingPrivate(output: string): void {
+  expect(output).toMatch(/shop|sick/);
+  expect(output.split('\n').filter((text) => shownIn(text, running, wanted, logged).length > 0)).toEqual([]);
+}
+
 describe('what gets passed on', () => {
   it.each([
     'snapshot',
@@ -106,18 +112,18 @@ describe('what gets passed on', () => {
     'doctor --wait shop --timeout 1s',
     'plan --stack shop FILE --annotate --verbose',
     ...inFormats('diff --stack shop FILE', 'text', 'json'),
-    ...inFormats('doctor', 'text', 'json', 'markdown'),
     ...inFormats('plan --stack shop FILE', 'json', 'markdown'),
     ...inFormats('connections --stack shop', 'json'),
   ])('%s shows no private value and no log line', async (line) => {
-    const output = await outputOf(line);
-
-    expect(output).toMatch(/shop|sick/);
-    expect(output.split('\n').filter((text) => shownIn(text, running, wanted, logged).length > 0)).toEqual([]);
+    expectNothingPrivate(await outputOf(line));
   });
 
-  it('has the command that shows a log line', async () => {
-    expect(await outputOf('doctor')).toMatch(/Log: \(not quoted; run: docker service logs \w{12}\)/);
+  it('doctor shows them in no format, and has the command that shows a log line', async () => {
+    const { host } = await openSwarm();
+    const results = await runInFormats('doctor', ['--host', host], ['text', 'json', 'markdown']);
+
+    for (const { out, err } of results) expectNothingPrivate(out + err);
+    expect(results[0]?.out).toMatch(/Log: \(not quoted; run: docker service logs \w{12}\)/);
   });
 
   it('still has what the stack file says, and each setting that changes', async () => {

@@ -53,7 +53,7 @@ export const plan = (args: readonly string[]): Promise<number> => runPlan(args, 
 /** Reads only what `docker stack deploy` would, and so no project file. */
 export const planWithoutProject = (args: readonly string[]): Promise<number> => runPlan(args, false);
 
-async function runPlan(args: readonly string[], usesProject: boolean): Promise<number> {
+export async function runPlan(args: readonly string[], usesProject: boolean, print = printTrial): Promise<number> {
   const { values, positionals } = readCommandLine('plan', args);
   if (values.help) return printHelp('plan');
 
@@ -82,7 +82,7 @@ async function runPlan(args: readonly string[], usesProject: boolean): Promise<n
     const [only] = isSeveral(opened, values) || result.base ? [] : result.plans;
     return { ...(only ? reportOne(only, call) : reportFolder(opened, call)), tried: result.tried };
   };
-  return printTrial(values, attempt, unreadableStatus(values));
+  return print(values, attempt, unreadableStatus(values));
 }
 
 function reportOne(found: JudgedPlan, call: Call): Outcome {

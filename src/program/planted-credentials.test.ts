@@ -3,9 +3,10 @@ import { expect, it } from 'vitest';
 import { check } from './check';
 import { connections } from './connections/command';
 import { diff } from './diff';
-import { doctor } from './doctor';
 import { plan } from './plan';
 import { snapshot } from './snapshot';
+import type { Format } from './testing/formats';
+import { runInFormats } from './testing/formats';
 import { servedSwarm } from './testing/served-swarm';
 
 /** Each `%` stands for a token of its own. */
@@ -40,7 +41,7 @@ async function plant(planted: readonly string[]) {
     ...passwords.map((password, index) => `PASSWORD_${index}=${fill(password)}`),
   ];
 
-  const { client, write, outputOf } = await servedSwarm();
+  const { client, host, write, outputOf } = await servedSwarm();
   const app = { image: 'acme/app:1', environment, command, labels };
   const text = addresses.map((url) => `url: ${url}`).join('\n');
   const stack = {
@@ -55,42 +56,48 @@ async function plant(planted: readonly string[]) {
     TaskTemplate: { ContainerSpec: { Image: app.image, Env: environment, Args: command, Labels: labels } },
   });
   await client.lab.step({ milliseconds: 60_000 });
-  return { file, outputOf };
+  return { file, host, outputOf };
 }
 
-const commands = { snapshot, diff, check, doctor, plan, connections };
-const inFormats = (line: string, ...formats: string[]) => formats.map((format) => `${line} --format ${format}`);
+const commands = { snapshot, diff, check, plan, connections };
 
-/** Runs a command line, checks that it shows no token, and returns its output. */
-async function runWithPlanted(line: string): Promise<string> {
+/** Runs a command line, checks that it shows no token, and returns its output. With `formats`, it has one for each. */
+async function runWithPlanted(line: string, formats?: Format[]): Promise<string[]> {
   const [name, ...words] = line.split(' ');
   const planted = samples.pop()!;
-  const { file, outputOf } = await plant(planted);
+  const { file, host, outputOf } = await plant(planted);
 
   const args = words.map((word) => (word === 'FILE' ? file : word));
-  const output = await outputOf(commands[name as keyof typeof commands], ...args);
-  const lines = output.toLowerCase().split('\n');
+  const outputs = formats
+    ? (await runInFormats(name, ['--host', host, ...args], formats)).map(({ out, err }) => out + err)
+    : [await outputOf(commands[name as keyof typeof commands], ...args)];
+  const lines = outputs.join('\n').toLowerCase().split('\n');
   expect(lines.filter((text) => planted.some((secret) => text.includes(secret.toLowerCase())))).toEqual([]);
-  return output;
+  return outputs;
 }
 
-it.each([
-  'snapshot',
-  'diff --stack shop FILE',
-  ...inFormats('check FILE', 'text', 'json', 'sarif'),
-  ...inFormats('doctor', 'text', 'json', 'markdown'),
-  ...inFormats('plan --stack shop FILE', 'text', 'json', 'markdown'),
-])('%s shows no planted credential', async (line) => {
-  expect(await runWithPlanted(line)).toContain('app');
+it.for<[string, Format[]?]>([
+  ['snapshot'],
+  ['diff --stack shop FILE'],
+  ['check FILE --format text'],
+  ['check FILE --format json'],
+  ['check FILE --format sarif'],
+  ['doctor', ['text', 'json', 'markdown']],
+  ['plan --stack shop FILE', ['text', 'json']],
+  ['plan --stack shop FILE --format markdown'],
+])('%s shows no planted credential', async ([line, formats]) => {
+  for (const output of await runWithPlanted(line, formats)) expect(output).toContain('app');
 });
 
-it.each([
-  ...inFormats('connections --stack shop', 'text', 'json', 'mermaid'),
-  ...inFormats('connections --stack shop FILE', 'text', 'json', 'mermaid'),
-])('%s shows no planted credential, but the servers beside them', async (line) => {
-  const output = await runWithPlanted(line);
-
-  // A snapshot hides the whole URL, so its host appears only if the stack file spells it out.
-  expect(output.includes('hooks.example.com')).toBe(line.includes('FILE'));
-  expect(output).toContain('5432');
+it.for<[string, Format[]?]>([
+  ['connections --stack shop', ['text', 'json']],
+  ['connections --stack shop --format mermaid'],
+  ['connections --stack shop FILE', ['text', 'json']],
+  ['connections --stack shop FILE --format mermaid'],
+])('%s shows no planted credential, but the servers beside them', async ([line, formats]) => {
+  for (const output of await runWithPlanted(line, formats)) {
+    // A snapshot hides the whole URL, so its host appears only if the stack file spells it out.
+    expect(output.includes('hooks.example.com')).toBe(line.includes('FILE'));
+    expect(output).toContain('5432');
+  }
 });

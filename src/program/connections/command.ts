@@ -14,11 +14,11 @@ import { connectionsData, connectionsText, mapOf } from './formats';
 import type { FoundConnections, Values } from './sources';
 import { connectionsOfFiles, connectionsOfSwarm, namesSwarm, readSwarm, stacksOf } from './sources';
 
-export async function connections(args: readonly string[]): Promise<number> {
+export async function connections(args: readonly string[], print = printTrial): Promise<number> {
   const { values, positionals } = readCommandLine('connections', args);
   if (values.help) return printHelp('connections');
 
-  return printTrial(values, async () => {
+  return print(values, async () => {
     const found = (await ofRunningServices(values, positionals)) ?? (await connectionsOfFiles(values, positionals));
 
     const isPicture = values.format === 'mermaid';
