@@ -202,19 +202,28 @@ export class Workbench {
   }
 
   /** Returns the process ID of the window's extension host. */
-  async extensionHost() {
+  extensionHost() {
+    return this.#childOfServer('extensionHost');
+  }
+
+  /** Stops the reports of changed files for good, as on a drive that sends none. */
+  async stopFileWatcher() {
+    process.kill(await this.#childOfServer('fileWatcher'), 'SIGSTOP');
+  }
+
+  #childOfServer(type) {
     return this.until(() => {
       for (const name of fs.readdirSync('/proc').filter((entry) => /^\d+$/.test(entry))) {
         try {
           const command = fs.readFileSync(`/proc/${name}/cmdline`, 'utf8');
           const [, parent] = /\) \w (\d+) /.exec(fs.readFileSync(`/proc/${name}/stat`, 'utf8')) ?? [];
-          if (command.includes('--type=extensionHost') && Number(parent) === this.#server.pid) return Number(name);
+          if (command.includes(`--type=${type}`) && Number(parent) === this.#server.pid) return Number(name);
         } catch {
           // The process has exited since /proc was listed.
         }
       }
       return undefined;
-    }, 'the extension host');
+    }, `the server's ${type}`);
   }
 
   /**
@@ -388,10 +397,19 @@ export class Workbench {
     }
   }
 
+  /** A tree that is redrawn during the click takes the focus back, which closes the menu. So this may click again. */
+  async #openRowMenu(view, text) {
+    await this.until(async () => {
+      await this.#closeHover();
+      await (await this.row(view, text)).click({ button: 'right' });
+      await this.page.locator('.monaco-menu .action-label').first().waitFor({ timeout: 5_000 });
+      return true;
+    }, `the menu of ${text}`);
+  }
+
   /** Chooses an item of a row's context menu. */
   async rowMenu(view, text, item) {
-    await this.#closeHover();
-    await (await this.row(view, text)).click({ button: 'right' });
+    await this.#openRowMenu(view, text);
     await this.menuItem(item);
   }
 
@@ -425,8 +443,7 @@ export class Workbench {
 
   /** Returns the enabled items of a row's context menu from top to bottom, and then those of its submenus. */
   async menuOf(view, text) {
-    await this.#closeHover();
-    await (await this.row(view, text)).click({ button: 'right' });
+    await this.#openRowMenu(view, text);
     const labels = this.page.locator('.monaco-menu .action-item:not(.disabled) .action-label:not(.separator)');
     await labels.first().waitFor();
     const entries = await labels.allInnerTexts();

@@ -79,11 +79,16 @@ export class PreviewPanel implements vscode.Disposable {
     else if (message?.kind === 'save') await savePicture(message.format, message.data);
     else if (message?.kind === 'declaration') await this.#open(this.#map.connection(message.id));
     else if (message?.kind === 'problemLine') await this.#openLine(this.#last && problemLines(this.#last)[message.id]);
-    else if (message?.kind === 'mapAction' && message.action === 'readImages')
-      await vscode.commands.executeCommand('swarmscope.readImages', this.subject.file);
+    else if (message?.kind === 'mapAction' && message.action === 'readImages') await this.#readImages();
     else if (message?.kind === 'mapAction')
       await this.#supply(this.#last?.missingFiles.find((_, index) => supplyAction(index) === message.action));
     else if (message) await this.#map.answerRepair(message);
+  }
+
+  /** The editor's watcher may start late or miss a file, so the map doesn't wait for its report of the new records. */
+  async #readImages(): Promise<void> {
+    await vscode.commands.executeCommand('swarmscope.readImages', this.subject.file);
+    this.session.follow(this.subject);
   }
 
   /** Copies a file of the user's choice to the missing one's place, where Docker and every command will find it. */

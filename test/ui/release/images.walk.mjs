@@ -48,6 +48,8 @@ export default async function walk(workbench, step) {
   });
 
   await step('the button records the images, and the connection then works', async () => {
+    // The map must not depend on the editor's watcher, which may start late or miss a file.
+    await workbench.stopFileWatcher();
     await button().click();
     await workbench.notification('2 new');
 

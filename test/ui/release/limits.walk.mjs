@@ -21,7 +21,8 @@ export default async function walk(workbench, step) {
     async () => {
       await workbench.openContainer('Swarmscope');
       await workbench.row('Nodes', 'swarm-1');
-      await workbench.viewAction('Nodes', 'Open Swarm Terminal');
+      // The view's button would open it on the focused row, and an earlier walk may have left a worker there.
+      await workbench.runCommand('Swarmscope: Open Swarm Terminal');
       await workbench.terminalShows(/\$$/);
       await workbench.page.locator('.terminal-wrapper.active .xterm-helper-textarea').focus();
       await keyboard.insertText(
