@@ -367,7 +367,7 @@ export class Workbench {
   async rowAction(view, text, action) {
     const row = await this.row(view, text);
     await this.#closeHover();
-    await this.#restOf(view);
+    await this.restOf(view);
     await row.hover();
     await row.locator(`.actions a.action-label[aria-label^="${action}"]`).click();
   }
@@ -382,7 +382,7 @@ export class Workbench {
    * Waits until a tree has shown the same rows for a moment, or gives up after a few seconds. While VS Code redraws a row,
    * it passes no row to the commands of the rows below it, so they ask for one.
    */
-  async #restOf(view) {
+  async restOf(view) {
     const read = () =>
       this.rows(view).evaluateAll((rows) =>
         rows.map((row) => row.textContent + row.querySelector('.custom-view-tree-node-item-icon')?.className).join(),

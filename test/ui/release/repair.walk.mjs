@@ -51,6 +51,12 @@ export default async function walk(workbench, step) {
       async () => (await map.locator('#map-problems .repair button').count()) === count,
       `${count} repairs`,
     );
+  // The row shows its problem while the tasks still start, and a tree that is redrawn passes no row to a command.
+  const fixFromRow = async (text) => {
+    await workbench.row('Services', text);
+    await workbench.restOf('Services');
+    await workbench.rowMenu('Services', text, 'Fix Connection…');
+  };
   const shots = async (name) => {
     await workbench.shot(name);
     await workbench.themeOfShots('light');
@@ -106,7 +112,7 @@ export default async function walk(workbench, step) {
     await workbench.terminalType('docker service create -d --name site -e URL=redis://cache:6379 nginx');
     await workbench.terminalType('docker service create -d --name docs -p 8080:81 nginx');
 
-    await workbench.rowMenu('Services', /^site\s*can't reach cache/, 'Fix Connection…');
+    await fixFromRow(/^site\s*can't reach cache/);
     await workbench.question('Choose a fix');
     await workbench.shot('row');
     await workbench.pick('Choose a fix', /Add cache to a new network cache-net/);
@@ -128,7 +134,7 @@ export default async function walk(workbench, step) {
     await workbench.terminalType('docker service rm cache site docs; docker network create -d overlay edge');
     await workbench.terminalType('docker stack deploy -d -c shop.stack.yml shop');
 
-    await workbench.rowMenu('Services', /^web\s*can't reach cache/, 'Fix Connection…');
+    await fixFromRow(/^web\s*can't reach cache/);
     await workbench.pick('Choose a fix', /Add shop_web to the network shop_back/);
     await page.locator('.view-line', { hasText: /\[edge,\sdefault,\sback\]/ }).waitFor();
     await workbench.notification('Deploy the stack');
@@ -149,7 +155,7 @@ export default async function walk(workbench, step) {
     try {
       run('docker service create -d --name wiki -p 8080:81 nginx');
       await connect(workbench, socket);
-      await workbench.rowMenu('Services', /^wiki\s*port 8080 fails/, 'Fix Connection…');
+      await fixFromRow(/^wiki\s*port 8080 fails/);
       await workbench.pick('Choose a fix', /Change the port 81 to 80 in wiki/);
       await workbench.dialogText('Change the port 81 to 80 in wiki?');
       await workbench.shot('real');
