@@ -4,6 +4,7 @@
 // Each part is a program that ends in `N passed, N failed`. One that fails doesn't keep the next ones from running, and
 // one that runs no test has failed. A part that this machine can't run is skipped; in CI it has failed.
 import '../test/own-environment.mjs';
+import { sumBy } from 'es-toolkit/math';
 import { counts, node } from './lib.mjs';
 import { provideComparisons, provideEditor } from './test/needs.mjs';
 import { readChoice, testFiles } from './test/suites.mjs';
@@ -31,7 +32,7 @@ const linesAfter = (start, output) => output.match(new RegExp(`(?<=^ *${start} )
 async function runPart(name, words, options = { quiet: true, isPatient: true }) {
   const began = Date.now();
   const { code, output } = await node(words, options);
-  console.log(`\n== ${name}\n${options.quiet ? output : ''}`);
+  if (options.quiet) console.log(`\n== ${name}\n${output}`);
 
   // A build has no counts, and is one test. Any other program without counts has broken off.
   const { passed, failed } = counts(output) ?? { passed: options.isBuild && code === 0 ? 1 : 0, failed: 0 };
@@ -96,8 +97,8 @@ await Promise.all([
 
 const format = ({ passed, failed, skipped }) => `${passed} passed, ${failed} failed, ${skipped.length} skipped`;
 const total = {
-  passed: Math.sumPrecise(results.map(({ passed }) => passed)),
-  failed: Math.sumPrecise(results.map(({ failed }) => failed)),
+  passed: sumBy(results, ({ passed }) => passed),
+  failed: sumBy(results, ({ failed }) => failed),
   skipped: results.flatMap(({ skipped }) => skipped),
 };
 
@@ -108,12 +109,11 @@ for (const line of results.flatMap(({ flaky }) => flaky)) console.log(`flaky: ${
 for (const { name, failures } of results.filter(({ failed }) => failed > 0))
   console.log(`failed: ${name}: ${[...new Set(failures)].join('; ') || 'see above'}`);
 
+const named = readChoice([...args, '--suite=all']);
 const leftOut = Object.values(testFiles)
   .flat()
-  .filter(readChoice([...args, '--suite=long']).includes);
+  .filter((file) => named.includes(file) && !choice.includes(file));
 if (choice.suite === 'quick' && leftOut.length > 0)
-  console.log(
-    `${leftOut.length} more test files run in: npm run test:all${choice.paths.length > 0 ? ` -- ${choice.paths.join(' ')}` : ''}`,
-  );
+  console.log(`npm run test:all has ${leftOut.length} more of these test files.`);
 console.log(format(total));
 process.exitCode = total.failed > 0 || total.passed === 0 ? 1 : 0;

@@ -4,15 +4,31 @@ import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { files, root } from '../lib.mjs';
 
-/** These folders hold the frozen imitations, the shell with its tools, and the comparisons with real programs. */
-const longFolders = ['src/imitations/', 'src/simulation/unix/', 'test/conformance/'];
+/** The tests in these folders take long together, so `npm test` runs them only if a path names them. */
+const longFolders = [
+  // Whole commands of the program and the editor
+  'src/program/',
+  'src/extension/',
+  // A whole simulated engine, and the software in its containers
+  'src/imitations/',
+  'src/proxies/',
+  'src/simulation/daemon/',
+  'src/simulation/engine/',
+  'src/simulation/unix/',
+  // Real programs and sockets
+  'src/client/node/',
+  'test/conformance/',
+];
 
-const isQuick = (file) =>
-  file.endsWith('.test.ts') &&
-  !file.endsWith('.long.test.ts') &&
-  !longFolders.some((folder) => file.startsWith(folder));
+function isQuick(file, paths) {
+  if (!file.endsWith('.test.ts')) return false;
+  if (file.endsWith('.long.test.ts')) return paths.includes(file);
+  return paths.length > 0 || !longFolders.some((folder) => file.startsWith(folder));
+}
 
-const suites = { quick: isQuick, long: (file) => !isQuick(file), all: () => true };
+const isOnlyForReleases = (file) => file.startsWith('test/ui/release/');
+
+const suites = { quick: isQuick, long: (file) => !isQuick(file, []) && !isOnlyForReleases(file), all: () => true };
 
 const inTests = files('test');
 
@@ -56,7 +72,7 @@ export function readChoice(args) {
   return {
     suite: values.suite,
     paths,
-    includes: (file) => suites[values.suite](file) && (paths.length === 0 || isNamed(file)),
+    includes: (file) => suites[values.suite](file, paths) && (paths.length === 0 || isNamed(file)),
     /** A filter that gives each entry of a list to exactly one shard. */
     isInShard: (_, index) => index % shardCount === shard - 1,
   };

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import { folderWith } from '../../test/testing/folder';
 import { openSimulation } from '../../test/testing/simulation';
 import type { ContainerSpec } from '../api';
-import { EngineClient } from '../client/engine-client';
+import type { EngineClient } from '../client/engine-client';
 import { listenHttp } from '../simulation/engine/listeners/http-listener';
 import { doctor } from './doctor';
 import { exportCommand as runExport } from './export';

@@ -3,7 +3,7 @@ import * as path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { folderWith } from '../../../test/testing/folder';
 import { openSimulation } from '../../../test/testing/simulation';
-import { EngineClient } from '../../client/engine-client';
+import type { EngineClient } from '../../client/engine-client';
 import { BranchFiles } from '../../simulation/engine/listeners/branch-files';
 import { FileSink } from '../../simulation/engine/listeners/file-sink';
 import { undoLastChange } from '../../simulation/engine/listeners/histories';

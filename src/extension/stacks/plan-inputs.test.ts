@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import * as vscode from 'vscode';
 import type { TestSimulation } from '../../../test/testing/simulation';
 import { openSimulation } from '../../../test/testing/simulation';
-import { EngineClient } from '../../client/engine-client';
+import type { EngineClient } from '../../client/engine-client';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { ClusterModel } from '../../views/model/cluster-model';
 import type { App } from '../app';

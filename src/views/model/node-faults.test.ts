@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { TestSimulation } from '../../../test/testing/simulation';
 import { openSimulation } from '../../../test/testing/simulation';
 import { withForceUpdate } from '../../api/spec-edits';
-import { EngineClient } from '../../client/engine-client';
+import type { EngineClient } from '../../client/engine-client';
 import { second } from '../../simulation/runtime';
 import { ClusterModel } from './cluster-model';
 import { listMissingRecords, readNetworkDbs } from './network-db';

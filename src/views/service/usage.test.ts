@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { openSimulation } from '../../../test/testing/simulation';
 import type { ContainerStats } from '../../api';
-import { EngineClient } from '../../client/engine-client';
+import type { EngineClient } from '../../client/engine-client';
 import type { NodeEngine, NodeEngines } from '../../client/engines/node-engines';
 import { say } from '../../formats/message';
 import type { ClusterModel } from '../model/cluster-model';

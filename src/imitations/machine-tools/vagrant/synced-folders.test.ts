@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import { expect, it } from 'vitest';
 import { folderWith } from '../../../../test/testing/folder';
 import { openSimulation } from '../../../../test/testing/simulation';
-import { EngineClient } from '../../../client/engine-client';
+import type { EngineClient } from '../../../client/engine-client';
 import { scriptFolder } from '../../../program/sh/testing/run';
 import { FileSink } from '../../../simulation/engine/listeners/file-sink';
 import { listenHttp } from '../../../simulation/engine/listeners/http-listener';

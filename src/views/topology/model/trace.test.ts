@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { TestSimulation } from '../../../../test/testing/simulation';
 import { openSimulation } from '../../../../test/testing/simulation';
-import { EngineClient } from '../../../client/engine-client';
+import type { EngineClient } from '../../../client/engine-client';
 import { second } from '../../../simulation/runtime';
 import { ClusterModel } from '../../model/cluster-model';
 import { taskName } from '../../model/rows/task-rows';
