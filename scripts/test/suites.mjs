@@ -26,9 +26,7 @@ function isQuick(file, paths) {
   return paths.length > 0 || !longFolders.some((folder) => file.startsWith(folder));
 }
 
-const isOnlyForReleases = (file) => file.startsWith('test/ui/release/');
-
-const suites = { quick: isQuick, long: (file) => !isQuick(file, []) && !isOnlyForReleases(file), all: () => true };
+const suites = { quick: isQuick, long: (file) => !isQuick(file, []), all: () => true };
 
 const inTests = files('test');
 

@@ -1,6 +1,6 @@
 // Starts in an empty window: the shortest way to a DNS answer, and the words that find a command.
 import assert from 'node:assert/strict';
-import { countActions } from '../../count-actions.mjs';
+import { countActions } from '../count-actions.mjs';
 
 export async function askFirstQuestion(workbench, step) {
   await step('a new user gets from an empty window to a DNS answer for their own service in five actions', async () => {

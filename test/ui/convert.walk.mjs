@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
-import { options as projectOptions } from '../project.walk.mjs';
+import { options as projectOptions } from './project.walk.mjs';
 
 export const options = { ...projectOptions, viewport: { width: 1366, height: 768 } };
 

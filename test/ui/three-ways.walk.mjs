@@ -1,7 +1,7 @@
 // Goes from Learn… through the talk's three eras, and asks the DNS panel the same question in each.
 import assert from 'node:assert/strict';
-import { doStep } from '../lesson-steps.mjs';
-import { createService } from '../web-service.mjs';
+import { doStep } from './lesson-steps.mjs';
+import { createService } from './web-service.mjs';
 
 export const follows = 'lesson';
 export const options = { viewport: { width: 1366, height: 768 }, settings: { 'swarmscope.speed': 60 } };

@@ -4,8 +4,8 @@ import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { repo } from '../../host/host.mjs';
-import { connect, serve } from '../real-engine.mjs';
+import { repo } from '../host/host.mjs';
+import { connect, serve } from './real-engine.mjs';
 
 export const options = { theme: 'dark', settings: { 'editor.fontSize': 14 } };
 export const follows = 'rollout';

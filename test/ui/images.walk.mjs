@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import http from 'node:http';
 import path from 'node:path';
-import { repo } from '../../host/host.mjs';
+import { repo } from '../host/host.mjs';
 
 // The folder has no other stacks, whose images would be in real registries.
 export const options = { folder: path.join(repo, 'out/images-workspace') };

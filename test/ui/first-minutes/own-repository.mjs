@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
-import { makeNetwork } from '../../web-service.mjs';
+import { makeNetwork } from '../web-service.mjs';
 
 const names = 'auth billing chat crm docs forum git mail photos search status tickets wiki'.split(' ');
 const broken = ['auth', 'wiki'];

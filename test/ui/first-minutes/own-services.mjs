@@ -1,6 +1,6 @@
 // Creates services in the forms and the terminal, and asks DNS about them.
 import assert from 'node:assert/strict';
-import { changeSettings, makeNetwork, openMore } from '../../web-service.mjs';
+import { changeSettings, makeNetwork, openMore } from '../web-service.mjs';
 
 async function type(workbench, text) {
   await workbench.runCommand('Swarmscope: Create Service…');

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
-import { makeNetwork, makeWeb } from '../web-service.mjs';
+import { makeNetwork, makeWeb } from './web-service.mjs';
 
 export const options = { theme: 'dark', viewport: { width: 1280, height: 800 }, settings: { 'swarmscope.speed': 10 } };
 

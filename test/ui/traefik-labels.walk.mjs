@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 
-export const options = { theme: 'dark', folder: path.join(import.meta.dirname, '../../../examples/repository') };
+export const options = { theme: 'dark', folder: path.join(import.meta.dirname, '../../examples/repository') };
 
 const edge = `services:
   traefik:

@@ -1,7 +1,7 @@
 // Goes back in the cluster's history and continues from there. Then saves the history as a file and opens that file.
 import assert from 'node:assert/strict';
 import path from 'node:path';
-import { makeNetwork, makeWeb } from '../web-service.mjs';
+import { makeNetwork, makeWeb } from './web-service.mjs';
 
 export const options = { theme: 'dark', viewport: { width: 1280, height: 900 }, settings: { 'swarmscope.speed': 10 } };
 

@@ -1,7 +1,7 @@
 // Plans a rolling update: changes its settings, compares two update orders, previews a bad image, applies the update
 // and watches it.
 import assert from 'node:assert/strict';
-import { makeWeb } from '../web-service.mjs';
+import { makeWeb } from './web-service.mjs';
 
 export const options = { theme: 'dark', viewport: { width: 1366, height: 768 }, settings: { 'swarmscope.speed': 5 } };
 

@@ -1,6 +1,6 @@
 // Reads the rows of the user's services: tooltips, menus, a pending task, and their accessible names.
 import assert from 'node:assert/strict';
-import { createService } from '../../web-service.mjs';
+import { createService } from '../web-service.mjs';
 
 export async function inspectRows(workbench, step) {
   await step('every kind of row has a tooltip in Markdown', async () => {

@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { repo } from '../../host/host.mjs';
-import { options as projectOptions } from '../project.walk.mjs';
-import { connect, serve } from '../real-engine.mjs';
+import { repo } from '../host/host.mjs';
+import { options as projectOptions } from './project.walk.mjs';
+import { connect, serve } from './real-engine.mjs';
 
 export const options = projectOptions;
 

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
-import { connect, serve } from '../real-engine.mjs';
-import { changeSettings, makeNetwork } from '../web-service.mjs';
+import { connect, serve } from './real-engine.mjs';
+import { changeSettings, makeNetwork } from './web-service.mjs';
 
 export const options = { theme: 'light', settings: { 'swarmscope.speed': 10 }, viewport: { width: 1280, height: 900 } };
 export const follows = 'terminal';

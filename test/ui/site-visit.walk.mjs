@@ -1,6 +1,6 @@
 // A first visit to the website on a laptop: its introduction and its three suggested actions.
 import assert from 'node:assert/strict';
-import { SiteTab } from '../site-tab.mjs';
+import { SiteTab } from './site-tab.mjs';
 
 export const Place = SiteTab;
 export const options = { viewport: { width: 1366, height: 768 } };

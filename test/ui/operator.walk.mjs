@@ -1,9 +1,9 @@
 // Follows an operator through a large, unhealthy swarm on a small screen, and counts the clicks.
 import assert from 'node:assert/strict';
 import path from 'node:path';
-import { countActions } from '../count-actions.mjs';
-import { connect } from '../real-engine.mjs';
-import { request, serveSickSwarm, sickServices } from '../sick-swarm.mjs';
+import { countActions } from './count-actions.mjs';
+import { connect } from './real-engine.mjs';
+import { request, serveSickSwarm, sickServices } from './sick-swarm.mjs';
 
 export const options = { theme: 'dark', viewport: { width: 1366, height: 768 } };
 export const follows = 'doctor';

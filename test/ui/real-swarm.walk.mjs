@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { repo } from '../../host/host.mjs';
-import { connect, serve } from '../real-engine.mjs';
+import { repo } from '../host/host.mjs';
+import { connect, serve } from './real-engine.mjs';
 
 export const options = { theme: 'dark', settings: { 'swarmscope.speed': 10 }, viewport: { width: 1366, height: 768 } };
 export const follows = 'swarm-terminal';

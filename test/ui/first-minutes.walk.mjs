@@ -1,7 +1,7 @@
 // A new user's first minutes without the tutorial: an empty window, an example, their own services, and their repository.
 import fs from 'node:fs';
 import path from 'node:path';
-import { repo } from '../../host/host.mjs';
+import { repo } from '../host/host.mjs';
 import { askFirstQuestion } from './first-minutes/empty-window.mjs';
 import { tryExample } from './first-minutes/example.mjs';
 import { openRepository } from './first-minutes/own-repository.mjs';

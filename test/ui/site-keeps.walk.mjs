@@ -1,7 +1,7 @@
 // The page loses nothing that its user has made, and the lessons of the talk and the faults run to their end on it.
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
-import { SiteTab } from '../site-tab.mjs';
+import { SiteTab } from './site-tab.mjs';
 
 export const Place = SiteTab;
 export const options = { viewport: { width: 1366, height: 768 } };

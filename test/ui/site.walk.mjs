@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { SiteTab } from '../site-tab.mjs';
+import { SiteTab } from './site-tab.mjs';
 
 export const Place = SiteTab;
 export const options = { viewport: { width: 1024, height: 768 } };

@@ -4,7 +4,7 @@ import path from 'node:path';
 
 export const options = {
   theme: 'dark',
-  folder: path.join(import.meta.dirname, '../../../examples/repository'),
+  folder: path.join(import.meta.dirname, '../../examples/repository'),
   viewport: { width: 1366, height: 768 },
 };
 
