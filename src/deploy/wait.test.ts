@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import '../imitations/guests/install';
+import { openSimulation } from '../../test/testing/simulation';
 import { defaultGate } from '../problems/gate';
 import { nodeTimers as host } from '../simulation/engine/listeners/host-timers';
 import { deployStack } from '../stack/deploy/deploy';
 import { readCluster } from '../stack/snapshot/read-swarm';
 import { traefik } from '../trials/connections/testing/stacks';
-import { TrialCluster } from '../trials/copy/trial-cluster';
 import { reportOfSwarm } from '../trials/report/of-swarm';
 import { planStack } from '../trials/report/testing/planned';
 import { stackOptions } from '../trials/run/change/testing/swarm';
@@ -27,7 +27,7 @@ async function release(
   answer?: (second: number) => number,
   more: Partial<WaitSettings> = {},
 ) {
-  const swarm = await TrialCluster.open({ host, nodes: 1 });
+  const swarm = await openSimulation({ host, paused: true, config: { nodes: 1 } });
   const streams = { read: async () => new Uint8Array(), out() {}, err() {} };
   const send = (services: Services) =>
     deployStack(swarm.client, stackOptions(services).loaded.config, { stack: 'shop' }, streams);

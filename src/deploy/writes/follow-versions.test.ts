@@ -1,11 +1,10 @@
 import { afterAll, expect, it } from 'vitest';
+import { openSimulation } from '../../../test/testing/simulation';
 import { EngineClient } from '../../client/engine-client';
 import type { TransportRequest } from '../../client/transport';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
-import { TrialCluster } from '../../trials/copy/trial-cluster';
 import { followVersions } from './follow-versions';
 
-const trial = await TrialCluster.open({ host: nodeTimers });
+const trial = await openSimulation({ paused: true });
 const { client } = trial;
 afterAll(() => trial.close());
 

@@ -1,7 +1,6 @@
 import { afterAll, expect, it } from 'vitest';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { openSimulation } from '../../../test/testing/simulation';
 import { loadStack, stackLabel } from '../../stack';
-import { TrialCluster } from '../../trials/copy/trial-cluster';
 import { repeatEdit, revertEdit } from '../../trials/run/prepared/edits';
 import type { PreparedChange } from '../../trials/run/prepared/prepare';
 import { prepareChange } from '../../trials/run/prepared/prepare';
@@ -9,7 +8,7 @@ import { applyChange } from './apply';
 import { prepareDeployment } from './deployment';
 import { revertSteps } from './revert';
 
-const trial = await TrialCluster.open({ host: nodeTimers });
+const trial = await openSimulation({ paused: true });
 const { client } = trial;
 afterAll(() => trial.close());
 

@@ -3,11 +3,9 @@ import path from 'node:path';
 import { PassThrough } from 'node:stream';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { folderWith } from '../../../test/testing/folder';
-import { EngineClient } from '../../client/engine-client';
+import { openSimulation } from '../../../test/testing/simulation';
 import { stateFolder } from '../../client/node/home';
-import { openSimulation } from '../../client/simulation';
 import { systemClock } from '../../deploy/clock';
-import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { listenHttp } from '../../simulation/engine/listeners/http-listener';
 import { Random } from '../../simulation/runtime/random';
 import { deployStack, loadStack } from '../../stack';
@@ -21,8 +19,8 @@ import { history } from './history';
 /** Serves a swarm that advances its clock whenever a client lists the tasks, so that no wait takes real time. */
 async function openSwarm(files: Readonly<Record<string, string>> = {}) {
   const folder = folderWith({ '.git/HEAD': '', ...files });
-  const simulation = await openSimulation({ host: nodeTimers, paused: true });
-  const client = new EngineClient(simulation.transportFor('swarm-1'));
+  const simulation = await openSimulation({ paused: true });
+  const { client } = simulation;
   const hooks = { beforeWrite: async (_path: string): Promise<unknown> => undefined };
   const writes: string[] = [];
   const reads: string[] = [];
@@ -39,7 +37,6 @@ async function openSwarm(files: Readonly<Record<string, string>> = {}) {
   onTestFinished(async () => {
     vi.unstubAllEnvs();
     await listener.close();
-    await simulation.close();
   });
 
   const start = (...args: string[]) => {

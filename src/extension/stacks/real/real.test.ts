@@ -2,13 +2,12 @@
 import fs from 'node:fs';
 import http from 'node:http';
 import type { AddressInfo } from 'node:net';
-import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { folderWith } from '../../../../test/testing/folder';
+import { openSimulation } from '../../../../test/testing/simulation';
 import { EngineClient } from '../../../client/engine-client';
-import { openSimulation } from '../../../client/simulation';
 import type { TransportRequest } from '../../../client/transport';
-import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { summarizeFacts } from '../../../stack/releases/facts';
 import { readRecords } from '../../../stack/releases/record';
 import { routedSite, traefik } from '../../../trials/connections/testing/stacks';
@@ -87,8 +86,8 @@ vi.mock('es-toolkit/promise', async (original) => ({
   },
 }));
 
-const simulation = await openSimulation({ host: nodeTimers, paused: true });
-const engine = new EngineClient(simulation.transportFor('swarm-1'));
+const simulation = await openSimulation({ paused: true });
+const engine = simulation.client;
 const real = withoutLab(engine.transport);
 let onRequest: (request: TransportRequest) => unknown = () => {};
 const client = new EngineClient({
@@ -122,10 +121,9 @@ const documents = {
   variables: { of: async () => variables, usable: async () => variables },
 } as unknown as StackDocuments;
 
-const root = fs.mkdtempSync(path.join(os.tmpdir(), 'releases-'));
-let folder = root;
+let folder = '';
 beforeEach(async () => {
-  folder = fs.mkdtempSync(path.join(root, 'project-'));
+  folder = folderWith({});
   Object.assign(app, { realLabel: 'prod', readOnly: false });
   Object.assign(user, { dialog: '', confirms: true, trustsWorkspace: true, progress: [], onPause: async () => {} });
   onRequest = () => {};
@@ -135,7 +133,6 @@ beforeEach(async () => {
 afterAll(async () => {
   model.stop();
   await simulation.close();
-  fs.rmSync(root, { recursive: true });
 });
 
 function write(name: string, text: string) {
