@@ -275,7 +275,9 @@ it.each([
   ['node lost leader status', 'stopped'],
 ])('a write is repeated only if it surely hasn’t arrived (%s)', async (message, outcome) => {
   let left = 3;
-  const through = intercept((request) => (isUpdateOfService(request) && left-- > 0 ? refusal(500, message) : undefined));
+  const through = intercept((request) =>
+    isUpdateOfService(request) && left-- > 0 ? refusal(500, message) : undefined,
+  );
   expect((await newStack().deploy(pair(1), { client: through })).outcome).toBe(outcome);
 });
 

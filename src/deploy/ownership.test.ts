@@ -171,6 +171,16 @@ it('a record of format 1 opens whole, and a rollback returns to it', async () =>
   expect(await stack.describe()).toBe('web:1 MODE=safe');
 });
 
+it('a record of format 2 opens whole', async () => {
+  await client.configs.create(JSON.parse(sample('record-2.json')));
+  const [record] = (await newStack('second').history()).records;
+
+  expect(record).toMatchObject({ number: 2, written: 'wholly', verdict: 'bad', failedIn: 'traffic' });
+  expect(record).toMatchObject({ before: { second_web: 'well' }, given: ['MODE'], withheld: ['second_web'] });
+  expect(record?.commit).toMatchObject({ time: 1_799_000_000, isShallow: true });
+  expect(record?.services[0]?.TaskTemplate.ContainerSpec?.Env).toEqual(['API_TOKEN=(hidden)', 'MODE=safe']);
+});
+
 describe('a run writes only while it owns the stack', () => {
   const migrating = (tag: number) => ({
     services: {

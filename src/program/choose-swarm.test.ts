@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
 import type { Access, SwarmChoice } from './choose-swarm';
 import { chooseSwarm } from './choose-swarm';
-import { folderWith } from './testing/run';
 
 const hosts = { prod: 'tcp://prod.test:2375', twin: 'prod.test:2375', staging: 'tcp://staging.test:2375' };
 const oneSwarm = 'swarms: {main: {context: prod}}';

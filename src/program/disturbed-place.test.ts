@@ -4,9 +4,10 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
 import type { EngineClient } from '../client/engine-client';
 import { deploy } from './deploy/command';
-import { folderWith, run } from './testing/run';
+import { run } from './testing/run';
 import { servedSwarm } from './testing/served-swarm';
 
 const password = 'Zq7xKv9wAb12';

@@ -1,6 +1,7 @@
 // A guess of ours stops no release. Each case has its nearest neighbour, in which a fact does.
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
+import { folderWith } from '../../test/testing/folder';
 import type { Edits } from '../client/node/git/testing/repository';
 import { loadForDeployment } from '../deploy/load/load';
 import { deployStack } from '../stack/deploy/deploy';
@@ -9,7 +10,7 @@ import { connections } from './connections/command';
 import { plan } from './plan';
 import { stackFiles } from './stack-files';
 import { makeChange } from './testing/change';
-import { folderWith, run } from './testing/run';
+import { run } from './testing/run';
 import { servedSwarm } from './testing/served-swarm';
 
 const stackOf = (services: object, more = {}) => stringify({ services, ...more }, { lineWidth: 0 });

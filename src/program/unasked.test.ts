@@ -1,10 +1,11 @@
 // A command overwrites, passes and sends nothing behind the user's back.
 import fs from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { folderWith } from '../../test/testing/folder';
 import { exportCommand } from './export';
 import { plan } from './plan';
 import { test } from './test';
-import { folderWith, run } from './testing/run';
+import { run } from './testing/run';
 import { servedSwarm } from './testing/served-swarm';
 
 it('export -o leaves a file of other variables alone, and can be repeated', async () => {
