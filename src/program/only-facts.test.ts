@@ -42,7 +42,7 @@ describe('an image or a folder', () => {
     expect((await planOf({ 'stack.yml': stackOf({ logs }) }, 'stack.yml')).status).toBe(status);
   });
 
-  it('a published port that nothing serves stops a release only if it worked, or is the only one', async () => {
+  it('a published port that nothing serves stops a release only if it worked, is new, or is the only one', async () => {
     const publishing = (...ports: string[]) => ({
       'stack.yml': stackOf({ web: { image: 'nginx:1.27', ports, deploy } }),
     });
@@ -50,6 +50,7 @@ describe('an image or a folder', () => {
     expect((await planOf(publishing('80:80', '443:443'))).status).toBe(0);
     expect((await planOf(publishing('443:443'))).status).toBe(1);
     expect(await statusOfChange(publishing('80:80', '81:80'), publishing('80:80', '81:81'))).toBe(1);
+    expect(await statusOfChange(publishing('80:80'), publishing('80:80', '81:81'))).toBe(1);
   });
 
   it.each([

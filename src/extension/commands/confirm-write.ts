@@ -140,9 +140,9 @@ export async function confirmForecast(
   const details = t('Show Details');
   // Enter presses the first button.
   const buttons = risk || isDangerous(facts) ? [details, button] : [button, details];
-  const options = { modal: true, detail: forecastText(facts) };
+  const detail = forecastText(facts);
 
-  const chosen = await vscode.window.showWarningMessage(question, options, ...buttons);
+  const chosen = await vscode.window.showWarningMessage(question, { modal: true, detail }, ...buttons);
   if (chosen === details) showChangePage(app, confirmation, facts, applyLater);
   return chosen === button;
 }

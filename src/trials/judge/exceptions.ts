@@ -250,14 +250,15 @@ function isFaultOfOtherStack(problem: Problem, { plan }: Case): boolean {
   return before !== 'works' && !isOwn(service) && !isOwn(fault?.service);
 }
 
-/** Nothing shows that anybody needs such a published port. The rule for files only warns of it too. */
+/** Nothing shows that a visitor needs such a published port, unless it has worked or the change adds it. */
 function isSparePort(problem: Problem, { plan }: Case): boolean {
   if (!isBrokenConnection(problem) || !plan) return false;
 
   const { kind, code, service, before } = problem.connection;
   const isWayIn = (other: TriedConnection) =>
     other.kind === 'port' && other.service === service && other.result === 'works';
-  return kind === 'port' && code === portNotServed.code && before !== 'works' && triedConnections(plan).some(isWayIn);
+  const isWanted = before === 'works' || (changeOf(plan, service) !== 'create' && changesKey(plan, service, ['ports']));
+  return kind === 'port' && code === portNotServed.code && !isWanted && triedConnections(plan).some(isWayIn);
 }
 
 /** A copy can't show every fault that stops a task, so a change that brings in such a fault still fails. */
