@@ -53,6 +53,16 @@ it.each([
   expect(describeBefore(releases, readLook(releases, seen))).toEqual(expected);
 });
 
+it.each([
+  ['web:1 found', 'web=open young', 'well'],
+  ['web:1 found', 'web=open', 'open'],
+  ['web:1 found', 'web=open young down', 'open'],
+  ['web:1', 'web=open young', 'open'],
+])('after "%s", the look "%s" notes a service that has just started as %s', (text, seen, expected) => {
+  const releases = readReleases(text);
+  expect(describeBefore(releases, readLook(releases, seen))).toEqual({ web: expected });
+});
+
 const crash = { code: 'crash-loop', endsWait: true };
 const site = { code: 'site-failed' };
 const errors = { code: 'error-responses' };

@@ -19,6 +19,8 @@ export interface Look {
   /** The engine's time, in milliseconds since 1970. */
   readonly now: number;
   readonly services: ReadonlyMap<string, Health>;
+  /** The open services whose tasks all run without a fault, but haven't reached their minimum uptime. */
+  readonly young: ReadonlySet<string>;
   readonly jobs: ReadonlySet<string>;
   /** For each site that the user has named, whether it answers. */
   readonly sites: readonly boolean[];
@@ -28,13 +30,16 @@ const healthOfKinds = { well: 'well', sick: 'sick', changing: 'open', unknown: '
 
 export function lookAt({ cluster, running }: History, sites: readonly boolean[], minUptime = defaultMinUptime): Look {
   const swarm = toObservation(cluster);
-  const services = running.map((service) => {
-    const { kind } = stateOf(service, tasksByService(swarm).get(service.ID) ?? [], swarm, minUptime);
-    return [service.Spec.Name, healthOfKinds[kind]] as const;
-  });
+  const services = new Map<string, Health>();
+  const young = new Set<string>();
+  for (const service of running) {
+    const { kind, isYoung } = stateOf(service, tasksByService(swarm).get(service.ID) ?? [], swarm, minUptime);
+    services.set(service.Spec.Name, healthOfKinds[kind]);
+    if (isYoung) young.add(service.Spec.Name);
+  }
 
   const jobs = running.filter(({ Spec }) => runsOnce(Spec, swarm)).map(({ Spec }) => Spec.Name);
-  return { now: swarm.now, services: new Map(services), jobs: new Set(jobs), sites };
+  return { now: swarm.now, services, young, jobs: new Set(jobs), sites };
 }
 
 /** Returns the health of those services that say something about the newest release. */
@@ -91,7 +96,9 @@ export function describeBefore({ records, state }: Releases, look: Look): Record
   const recorded = specsByName(newest && runsRelease(state, newest) ? state : (newest?.services ?? []));
 
   const found = state.map((spec): [string, Health] => {
-    const health = look.services.get(spec.Name) ?? 'open';
+    // No run has waited for another tool's change, and it may be the stack's only way back.
+    const hasStarted = newest?.isFound && look.young.has(spec.Name);
+    const health = hasStarted ? 'well' : (look.services.get(spec.Name) ?? 'open');
     const isProven = isSameService(spec, recorded.get(spec.Name)) && !look.sites.includes(false);
     return [spec.Name, health === 'well' && !isProven ? 'open' : health];
   });

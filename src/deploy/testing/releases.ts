@@ -67,6 +67,7 @@ export function readLook({ state }: Releases, text: string): Look {
   return {
     now: words.includes('later') ? 86_400_000 : 60_000,
     services: new Map([...state.map(({ Name }) => [Name, 'well'] as [string, Health]), ...readHealth(words)]),
+    young: new Set(words.includes('young') ? state.map(({ Name }) => Name) : []),
     jobs: new Set(['migrate']),
     sites: words.flatMap((word) => (word === 'up' || word === 'down' ? word === 'up' : [])),
   };

@@ -48,7 +48,7 @@ function read(world: World, asksSite: boolean) {
   );
 
   const services = new Map(state.map((spec) => [spec.Name, healthOf(world, spec)]));
-  const look: Look = { now, services, jobs: new Set(), sites: asksSite ? [isSiteUp(world)] : [] };
+  const look: Look = { now, services, young: new Set(), jobs: new Set(), sites: asksSite ? [isSiteUp(world)] : [] };
   return { history: { stack: 'shop', records, state, unwritten: records.slice(world.records.length) }, look, time };
 }
 
