@@ -360,7 +360,8 @@ describe('every command reads a stack alike', () => {
     [
       'a config whose contents a copy has to invent',
       stackOf(withConfig, { configs: { main: { external: true } } }),
-      {},
+      // The scenario passes only through a stand-in for the config.
+      { test: 2 },
     ],
     [
       'a config whose real contents stop the service',

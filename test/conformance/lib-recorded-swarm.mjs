@@ -28,9 +28,12 @@ export async function startSwarm(prefix, files) {
     if (route.startsWith('/lab')) return response.writeHead(404).end('page not found');
 
     const body = await buffer(request);
-    if (method !== 'GET' && method !== 'HEAD') writes.push({ method, route, headers, body: body.toString() });
+    const write = { method, route, headers, body: body.toString() };
+    if (method !== 'GET' && method !== 'HEAD') writes.push(write);
 
     const [answer] = await once(http.request({ socketPath, method, path: url, headers }).end(body), 'response');
+    // An update that the engine refuses is the only way to compare a secret with a file.
+    if (/^\/secrets\/\w+\/update$/.test(route) && answer.statusCode >= 400) writes.splice(writes.indexOf(write), 1);
     return answer.pipe(response.writeHead(answer.statusCode, answer.headers));
   }
   const recorder = http.createServer((request, response) => forward(request, response).catch(() => response.destroy()));
