@@ -146,7 +146,12 @@ export class DialTransport implements Transport {
   }
 }
 
+/** Tests by name, because each bundle has its own copy of the class. */
+export const isTimedOut = (error: unknown): boolean => error instanceof Error && error.name === 'TimedOut';
+
 class TimedOut extends Error {
+  override name = 'TimedOut';
+
   constructor(address: string, request: TransportRequest) {
     const doubt = request.method === 'GET' || request.method === 'HEAD' ? '' : '; it may still carry out the request';
     super(

@@ -64,6 +64,9 @@ export interface ExecConfig {
   readonly Env?: readonly string[];
   readonly WorkingDir?: string;
   readonly User?: string;
+  readonly DetachKeys?: string;
+  /** The terminal's rows and columns. */
+  readonly ConsoleSize?: readonly [number, number];
 }
 
 const part = encodeURIComponent;

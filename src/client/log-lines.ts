@@ -36,3 +36,14 @@ export async function* logLines(chunks: AsyncIterable<Uint8Array>, raw = false):
   }
   for (const stream of ['stdout', 'stderr'] as const) if (rests[stream]) yield { stream, text: rests[stream] };
 }
+
+const timePattern = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{3})?)\d*Z ?/;
+const detailsPattern = /^\S*com\.docker\.swarm\.task\.id=([^,\s]*)\S* ?/;
+
+/** Splits off the time and the details that the engine puts before a line. The time is in UTC, to the millisecond. */
+export function splitLine(line: string): { readonly time?: string; readonly taskID?: string; readonly text: string } {
+  const [stamp = '', time] = timePattern.exec(line) ?? [];
+  const rest = line.slice(stamp.length);
+  const [details = '', taskID] = detailsPattern.exec(rest) ?? [];
+  return { ...(time && { time: `${time}Z` }), ...(taskID && { taskID }), text: rest.slice(details.length) };
+}

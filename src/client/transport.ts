@@ -85,7 +85,16 @@ export function refusalOf(request: TransportRequest, status: number, body: unkno
   if (typeof message === 'string') return new EngineApiError(status, message);
   const text = typeof body === 'string' ? body.trim() : '';
   // A proxy's HTML page or truncated JSON isn't used as the message.
-  return new EngineApiError(status, /^[^<[{]/.test(text) ? text : `${routeOf(request)}: HTTP ${status}`);
+  const said = /^[^<[{]/.test(text) ? text : `${routeOf(request)}: HTTP ${status}`;
+  return new EngineApiError(status, status === 403 ? `${said}. ${describeForbidden(request)}` : said);
+}
+
+/** The engine's own refusals are JSON, so any other 403 comes from a proxy. */
+function describeForbidden(request: TransportRequest): string {
+  const [, section = ''] = routeOf(request).split('/');
+  const isRead = request.method === 'GET' || request.method === 'HEAD';
+  const variables = `${section.replace('_', '').toUpperCase()}=1${isRead ? '' : ' and POST=1'}`;
+  return `A proxy forbids this request. Allow ${request.method} for /${section} there, which is ${variables} in docker-socket-proxy`;
 }
 
 /** Yields the chunks of a streaming response. The request is sent on the first read. */

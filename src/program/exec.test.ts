@@ -1,7 +1,9 @@
+import fs from 'node:fs';
 import path from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { folderWith } from '../../test/testing/folder';
 import { openSimulation } from '../../test/testing/simulation';
 import { writeContext } from '../client/node/docker-contexts';
@@ -121,19 +123,73 @@ it('exec fails if a read-only proxy refuses it, or if the status is lost', async
 it('exec fails if the output is cut off, though the command has succeeded', async () => {
   const frame = Uint8Array.of(1, 0, 0, 0, 0, 0, 0, 4, 100, 117, 109, 112);
   const upgrade = { connection: 'Upgrade', upgrade: 'tcp' };
-  const statusAfter = async (bytes: Uint8Array) => {
+  const ended = { Running: false, ExitCode: 0 };
+  const statusAfter = async (bytes: Uint8Array, states: object[] = [ended]) => {
     const stream: EngineResponse['stream'] = (sink) => {
       sink.write(bytes);
       sink.end();
     };
-    const json = { Running: false, ExitCode: 0 };
+    const headers = { 'Content-Type': 'application/json' };
     intercept = (route) => {
       if (route.endsWith('/start')) return { status: 101, headers: upgrade, hijack: true, stream };
-      if (/^GET .*\/exec\//.test(route)) return { status: 200, headers: { 'Content-Type': 'application/json' }, json };
+      if (/^GET .*\/exec\//.test(route)) return { status: 200, headers, json: states.shift() };
       return undefined;
     };
     return (await execute(['web', '--', 'true'])).status;
   };
 
   expect([await statusAfter(frame), await statusAfter(frame.subarray(0, -1))]).toEqual([0, 125]);
+  // The output has ended between two frames, but before the command.
+  expect(await statusAfter(frame, [{ Running: true, ExitCode: null }, ended])).toBe(125);
+});
+
+it.each([
+  [true, 125],
+  [false, undefined],
+])('if the engine of a silent command hangs (%s), exec ends with the status %s', async (hangs, expected) => {
+  const started = Promise.withResolvers<{ end(): void }>();
+  let pings = 0;
+  intercept = (route) => {
+    const headers = { connection: 'Upgrade', upgrade: 'tcp' };
+    return route.endsWith('/start') ? { status: 101, headers, hijack: true, stream: started.resolve } : undefined;
+  };
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
+  onTestFinished(() => void vi.useRealTimers());
+  let status: number | undefined;
+  const ended = execute(['agent', '--', 'true']).then((result) => (status = result.status));
+  const sink = await started.promise;
+
+  intercept = (route) => {
+    if (route.endsWith('/_ping')) pings++;
+    return hangs ? { status: 200, headers: {}, stream: () => {} } : undefined;
+  };
+  while (status === undefined && pings < 6) {
+    await vi.advanceTimersByTimeAsync(5_000);
+    await sleep(20);
+  }
+  expect(status).toBe(expected);
+
+  sink.end();
+  await ended;
+});
+
+it("a terminal starts with its size, and has the user's keys to detach", async () => {
+  fs.writeFileSync(path.join(folder, 'config.json'), '{"detachKeys": "ctrl-a,d"}');
+  onTestFinished(() => fs.rmSync(path.join(folder, 'config.json')));
+  const terminals = ['stdin', 'stdout', 'stderr'];
+  expect((await execute(['web', '--', 'stty', 'size'], { terminals })).out).toBe('24 80\r\n');
+
+  const detached = await execute(['web', '--', 'sleep', '1000'], { terminals, input: Buffer.from('\x01d') });
+  expect(detached).toMatchObject({ status: 125, said: expect.stringContaining('you detached') });
+});
+
+it('a signal restores the terminal, and then ends the program', async () => {
+  const others = process.listeners('SIGHUP');
+  const kill = vi.spyOn(process, 'kill').mockReturnValue(true);
+  const running = execute(['web', '--', 'sleep', '1'], { terminals: ['stdin', 'stdout', 'stderr'] });
+  const listener = await vi.waitUntil(() => process.listeners('SIGHUP').find((one) => !others.includes(one)));
+
+  listener('SIGHUP');
+  expect([kill.mock.calls, process.listeners('SIGHUP')]).toEqual([[[process.pid, 'SIGHUP']], others]);
+  expect((await running).modes).toEqual([true, false, false]);
 });

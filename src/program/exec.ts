@@ -1,8 +1,9 @@
 // `swarmscope exec`: runs a command in a task's container, on the task's own node.
 import type { Writable } from 'node:stream';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { messageOf } from '../api/errors';
+import { attempt, messageOf } from '../api/errors';
+import { isTimedOut } from '../client/dial-transport';
 import type { EngineClient } from '../client/engine-client';
+import { configuredDetachKeys } from '../client/node/docker-contexts';
 import type { RawConnection } from '../client/transport';
 import { english } from '../formats/message';
 import { framesOf } from '../terminal/docker/streams';
@@ -11,13 +12,14 @@ import { printHelp } from './options/help';
 import type { OptionValues } from './options/read';
 import { readCommandLine } from './options/read';
 import { withWritableSwarm } from './real-swarm';
+import { handleStopSignals } from './signals';
 import { printError, UsageError } from './usage';
 
 /** The status for our own failures, as in docker. All lower ones belong to the command. */
 const failureStatus = 125;
 
-/** An engine may record the exit code a moment after the output has ended. `pause` is in milliseconds. */
-const statusPolls = { most: 30, pause: 100 };
+/** After so many milliseconds without output, the engine has to answer a ping. */
+const silenceLimit = 10_000;
 
 export interface StandardStreams {
   readonly stdin: NodeJS.ReadStream;
@@ -68,19 +70,53 @@ async function runInContainer(
     AttachStdin: true,
     AttachStdout: true,
     AttachStderr: true,
+    ...(Tty && { ConsoleSize: [stdout.rows, stdout.columns], DetachKeys: await configuredDetachKeys() }),
   });
   const line = await client.execs.start(Id, { Tty });
 
   const leaveTerminal = Tty ? enterTerminal(client, Id, streams) : undefined;
+  const { output, hangs, stop } = watchEngine(client, line.output);
   try {
-    await Promise.race([Tty ? copyTerminal(line, stdout) : copyOutputs(line, streams), copyInput(stdin, line)]);
+    const copied = Tty ? copyTerminal(output, stdout) : copyOutputs(output, streams);
+    await Promise.race([copied, copyInput(stdin, line), hangs]);
   } finally {
+    stop();
     leaveTerminal?.();
     stdin.destroy();
     line.close();
   }
 
-  return readStatus(client, Id);
+  // The engine records the exit code before it ends the output. So a later code would belong to more output.
+  const { Running, ExitCode } = await client.execs.inspect(Id);
+  if (!Running && typeof ExitCode === 'number') return ExitCode;
+  throw new Error(`${Tty ? 'you detached or ' : ''}the connection broke, and the command may still be running`);
+}
+
+/** A command may be silent for hours, but its engine may not. `hangs` rejects if a ping gets no answer. */
+function watchEngine(client: EngineClient, chunks: AsyncIterable<Uint8Array>) {
+  const { promise: hangs, reject } = Promise.withResolvers<never>();
+  const stopped = new AbortController();
+  let received = 0;
+
+  async function ping(): Promise<void> {
+    const before = received;
+    const request = { method: 'GET', path: '/_ping', signal: stopped.signal } as const;
+    // Any other failure, such as a refused second login, says nothing about the open connection.
+    const answer = await client.transport.request(request).catch((error: unknown) => error);
+    if (isTimedOut(answer) && received === before) reject(answer);
+    else if (!stopped.signal.aborted) timer.refresh();
+  }
+  const timer = setTimeout(ping, silenceLimit);
+  stopped.signal.addEventListener('abort', () => clearTimeout(timer));
+
+  async function* passOn(): AsyncGenerator<Uint8Array> {
+    for await (const chunk of chunks) {
+      received++;
+      timer.refresh();
+      yield chunk;
+    }
+  }
+  return { output: passOn(), hangs, stop: () => stopped.abort() };
 }
 
 /** Passes each key and each change of size on. Returns the function that restores the terminal. */
@@ -91,10 +127,17 @@ function enterTerminal(client: EngineClient, id: string, { stdin, stdout }: Stan
   stdout.on('resize', resize);
   resize();
 
-  return () => {
+  const signals = handleStopSignals((signal) => {
+    leave();
+    process.kill(process.pid, signal);
+  });
+  function leave(): void {
+    signals[Symbol.dispose]();
     stdout.off('resize', resize);
-    stdin.setRawMode(false);
-  };
+    // A terminal that has hung up takes no settings.
+    attempt(() => stdin.setRawMode(false));
+  }
+  return leave;
 }
 
 /** Never resolves, because only the end of the output ends the command. Rejects if the input can't be read. */
@@ -111,12 +154,12 @@ async function copyInput(stdin: AsyncIterable<Uint8Array>, line: RawConnection):
 const write = (stream: Writable, bytes: Uint8Array): Promise<void> =>
   new Promise((resolve, reject) => stream.write(bytes, (error) => (error ? reject(error) : resolve())));
 
-async function copyTerminal(line: RawConnection, stdout: Writable): Promise<void> {
-  for await (const chunk of line.output) await write(stdout, chunk);
+async function copyTerminal(output: AsyncIterable<Uint8Array>, stdout: Writable): Promise<void> {
+  for await (const chunk of output) await write(stdout, chunk);
 }
 
-async function copyOutputs(line: RawConnection, { stdout, stderr }: StandardStreams): Promise<void> {
-  const frames = framesOf(line.output);
+async function copyOutputs(output: AsyncIterable<Uint8Array>, { stdout, stderr }: StandardStreams): Promise<void> {
+  const frames = framesOf(output);
   for (;;) {
     const { done, value } = await frames.next();
     if (done && value.isCutOff) throw new Error('the connection broke, and the output is incomplete');
@@ -124,13 +167,4 @@ async function copyOutputs(line: RawConnection, { stdout, stderr }: StandardStre
 
     await write(value.stream === 'stderr' ? stderr : stdout, value.payload);
   }
-}
-
-async function readStatus(client: EngineClient, id: string): Promise<number> {
-  for (let polls = 0; polls < statusPolls.most; polls++) {
-    const { Running, ExitCode } = await client.execs.inspect(id);
-    if (!Running && typeof ExitCode === 'number') return ExitCode;
-    await sleep(statusPolls.pause);
-  }
-  throw new Error('the connection broke before the command ended, and it may still be running');
 }

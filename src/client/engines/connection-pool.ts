@@ -9,24 +9,28 @@ const pause = 50;
 /** An unused connection closes after this many milliseconds. */
 const idleTimeout = 60_000;
 
+/** Waiting requests fail if no place has become free for so many seconds. */
+const placeLimit = 30;
+
 /** Opens a connection, and rejects if it doesn't lead to the right engine. It must end soon after `signal` aborts. */
 export type Connect = (signal: AbortSignal) => Promise<Transport>;
 
 export class ConnectionPool {
   readonly #placed = new Set<PooledTransport>();
-  readonly #waiting = new Map<PooledTransport, () => void>();
+  readonly #waiting = new Map<PooledTransport, PromiseWithResolvers<void>>();
   readonly #closed = new AbortController();
+  #stall: ReturnType<typeof setTimeout> | undefined;
 
   get closed(): AbortSignal {
     return this.#closed.signal;
   }
 
-  /** Resolves when the transport may connect, or the pool is closed. */
+  /** Resolves when the transport may connect, or the pool is closed. Rejects if all places stay in use. */
   enter(transport: PooledTransport): Promise<void> {
-    return new Promise((admit) => {
-      this.#waiting.set(transport, admit);
-      this.advance();
-    });
+    const place = Promise.withResolvers<void>();
+    this.#waiting.set(transport, place);
+    this.advance();
+    return place.promise;
   }
 
   leave(transport: PooledTransport): void {
@@ -35,18 +39,28 @@ export class ConnectionPool {
   }
 
   advance(): void {
-    for (const [transport, admit] of this.#waiting) {
+    for (const [transport, place] of this.#waiting) {
       // A person decides how long a terminal stays open, so it takes no place from the others.
       const counted = [...this.#placed].filter(({ hasTerminal }) => !hasTerminal);
       if (counted.length >= maxConnections && !this.closed.aborted) {
+        this.#stall ??= setTimeout(() => this.#giveUp(), placeLimit * 1_000);
         counted.find(({ isIdle }) => isIdle)?.close();
         return;
       }
 
+      clearTimeout(this.#stall);
+      this.#stall = undefined;
       this.#waiting.delete(transport);
       this.#placed.add(transport);
-      admit();
+      place.resolve();
     }
+  }
+
+  #giveUp(): void {
+    const error = new Error(`the connections to ${maxConnections} other nodes stayed in use for ${placeLimit} s`);
+    for (const place of this.#waiting.values()) place.reject(error);
+    this.#waiting.clear();
+    this.#stall = undefined;
   }
 
   close(): void {
@@ -134,11 +148,14 @@ export class PooledTransport implements Transport {
 
   async #connect(): Promise<Transport> {
     const { closed } = this.pool;
-    await this.pool.enter(this);
     try {
+      await this.pool.enter(this);
       closed.throwIfAborted();
+      if (this.#leases === 0) throw new Error('each request was cancelled');
+
       this.#open = await this.connect(closed);
       closed.throwIfAborted();
+      if (this.#leases === 0) this.#rest();
       return this.#open;
     } catch (error) {
       this.#open?.close();
@@ -175,7 +192,7 @@ export class PooledTransport implements Transport {
     };
 
     this.#opening ??= this.#connect();
-    const transport = await this.#opening.catch(fail);
+    const transport = await unlessAborted(this.#opening, signal).catch(fail);
     if (signal?.aborted) fail(signal.reason);
 
     signal?.addEventListener('abort', release);
@@ -190,6 +207,14 @@ export class PooledTransport implements Transport {
       this.pool.advance();
     }, pause);
   }
+}
+
+function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const abort = () => reject(signal?.reason);
+    signal?.addEventListener('abort', abort);
+    void promise.then(resolve, reject).finally(() => signal?.removeEventListener('abort', abort));
+  });
 }
 
 const startsTerminal = ({ path, body }: TransportRequest): boolean =>

@@ -26,6 +26,7 @@ const reasonOf = ({ reason }: NodeEngine) => reason && english(reason);
 
 /** An ssh that connects to nothing. It notes its arguments, and answers as the node whose ID is the address's end. */
 const fakeSsh = (log: string) => String.raw`#!/bin/sh
+  [ "$1" = -G ] && { cat '${log}.config'; exit; }
   echo "$$ $*" >>'${log}'
   id=$(echo "$*" | sed 's/.*HostName=192.0.2.\([0-9]*\).*/\1/')
   [ "$id" = 99 ] && { printf 'Welcome\n\033[2JPermission denied (publickey).\n' >&2; exit 255; }
@@ -86,7 +87,8 @@ function setUp(options: Partial<RealEnginesOptions> = {}) {
   }
 
   const logins = () => fs.readFileSync(log, 'utf8').split('\n').filter(Boolean);
-  return { engines, swarm, serve, logins, countOpen, mostOpen: () => mostOpen };
+  const configure = (text: string) => fs.writeFileSync(`${log}.config`, text);
+  return { engines, swarm, serve, logins, configure, countOpen, mostOpen: () => mostOpen };
 }
 
 const names = (count: number) => Array.from({ length: count }, (_, index) => `n${index + 1}`);
@@ -178,6 +180,31 @@ describe('the connections', () => {
     expect(countOpen()).toBe(0);
   });
 
+  it('let a request that waits for a place time out, or be cancelled', async () => {
+    const { engines, serve } = setUp();
+    const waiting = await serve('late');
+    const { client } = await engines.engineOf(nodeOf('late'));
+    const lines = [];
+    for (const name of names(8)) {
+      await serve(name);
+      lines.push(await (await engines.engineOf(nodeOf(name))).client?.execs.start('a'));
+    }
+
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    const stop = new AbortController();
+    const cancelled = client?.containers.stats('a', { signal: stop.signal });
+    const patient = client?.volumes.list().catch(String);
+    stop.abort(new Error('cancelled'));
+    await expect(cancelled).rejects.toThrow('cancelled');
+    await vi.advanceTimersByTimeAsync(30_000);
+    expect(await patient).toMatch(/8 other nodes stayed in use for 30 s/);
+    expect(waiting.requests).toEqual(identityCheck);
+
+    vi.useRealTimers();
+    lines[0]?.close();
+    expect(await client?.volumes.list()).toEqual([]);
+  });
+
   it('of open terminals take no place from other nodes, and close with the swarm’s', async () => {
     const { engines, serve, countOpen } = setUp();
     for (const name of names(9)) {
@@ -214,11 +241,32 @@ describe('the jump through the manager', () => {
     await expect.poll(() => logins().filter(isRunning)).toEqual([]);
   });
 
+  it.each([
+    ['port 22\nhostkeyalias compute.1\n', 'HostKeyAlias=192.0.2.99'],
+    ['hostkeyalias compute.1\r\nport 2222\r\n', 'HostKeyAlias=[192.0.2.99]:2222'],
+    ['port 2222\n', undefined],
+  ])('with the configuration %j, gives the login and the advice %s', async (config, option) => {
+    const { engines, logins, configure } = setUp({ mayJump: () => true });
+    configure(config);
+    const advice = reasonOf(await engines.engineOf(behind(99)));
+    expect([logins()[0], advice].map((text) => text?.match(/HostKeyAlias[^ ']+/)?.[0])).toEqual([option, option]);
+  });
+
+  it('replaces a context that leads nowhere', async () => {
+    let isAllowed = false;
+    const { engines, serve } = setUp({ mayJump: () => isAllowed });
+    Object.assign(await serve('n2'), { drops: true });
+    expect(await engines.engineOf(behind(2))).toMatchObject({ mayJump: true });
+
+    isAllowed = true;
+    expect((await engines.engineOf(behind(2))).client).toBeDefined();
+  });
+
   it('repeats a failed login only for the user, and quotes one clean line of it', async () => {
     const { engines, logins } = setUp({ mayJump: () => true });
     for (const _ of [1, 2])
       expect(reasonOf(await engines.engineOf(behind(99), { isBackground: true }))).toBe(
-        'The login to the node n99 failed ([2JPermission denied (publickey)), so log in once with "ssh -J me@manager.invalid:2222 -o HostName=192.0.2.99 ssh://me@manager.invalid:2222".',
+        'The login to the node n99 failed ([2JPermission denied (publickey)), so log in once with "ssh -J me@manager.invalid:2222 -o HostName=192.0.2.99 -o ControlPath=none ssh://me@manager.invalid:2222".',
       );
     expect(logins()).toHaveLength(1);
     await engines.engineOf(behind(99));
@@ -248,12 +296,12 @@ describe('the jump through the manager', () => {
       undefined,
     ]),
   ])('takes the address "%s" as %s', (text, address) => {
-    expect(findJumpRoute(nodeOf('n1', 'n1', text), overSsh)?.jumpTo).toBe(address);
+    expect(findJumpRoute(nodeOf('n1', 'n1', text), overSsh)?.jumpTo?.address).toBe(address);
   });
 
   it('takes a manager’s Raft address if its status has none, and needs a connection over SSH', () => {
     const manager = { ...nodeOf('n1', 'n1', '0.0.0.0'), ManagerStatus: { Addr: '[fd00::2]:2377' } };
-    expect(findJumpRoute(manager, overSsh)?.jumpTo).toBe('fd00::2');
+    expect(findJumpRoute(manager, overSsh)?.jumpTo?.address).toBe('fd00::2');
     expect(findJumpRoute(manager, { host: 'tcp://manager.invalid:2376' })).toBeUndefined();
   });
 
@@ -282,7 +330,7 @@ describe('the jump through the manager', () => {
     await fc.assert(
       fc.property(text, text, (hostname, address) => {
         const node = nodeOf('n1', hostname, address);
-        expect(findJumpRoute(node, overSsh)?.jumpTo ?? '0').toMatch(/^[\da-f][\da-f:.]*$/);
+        expect(findJumpRoute(node, overSsh)?.jumpTo?.address ?? '0').toMatch(/^[\da-f][\da-f:.]*$/);
 
         const [name, command] = describeMissingRoute(node, overSsh).reason.values;
         expect(name).toMatch(/^\w[\w.+-]*$/);

@@ -36,6 +36,8 @@ class Silence extends Error {}
 /** One way to a node. */
 interface Link {
   readonly transport: PooledTransport;
+  /** The route of the last attempt to connect. */
+  route: Route;
   /** How the last attempt to connect has failed, and when. */
   failure?: { readonly error: unknown; readonly time: number } | undefined;
 }
@@ -58,7 +60,8 @@ export class RealEngines implements NodeEngines {
 
     let unreached = routes.describeMissingRoute(node, manager);
     for (const route of allowed.filter((route) => route !== undefined)) {
-      const { transport, failure } = this.#linkTo(node, route);
+      const link = this.#linkTo(node, route);
+      const { transport, failure } = link;
       try {
         const pause = isBackground ? pauses.background : failure?.error instanceof Silence ? pauses.silence : 0;
         if (failure && performance.now() < failure.time + pause) throw failure.error;
@@ -66,10 +69,11 @@ export class RealEngines implements NodeEngines {
         await transport.check();
         return { client: new EngineClient(restrict(transport)) };
       } catch (error) {
-        if (!(error instanceof OtherEngine)) return { reason: routes.describeFailure(node, route, lastLineOf(error)) };
-
-        // Two swarms may have nodes of the same name, so the jump is still worth a try.
-        const reason = routes.describeOtherEngine(node, route, manager);
+        // A context may be outdated, or belong to another swarm's node of this name. So the jump is still worth a try.
+        const reason =
+          error instanceof OtherEngine
+            ? routes.describeOtherEngine(node, route, manager)
+            : routes.describeFailure(node, link.route, lastLineOf(error));
         unreached = { reason, mayJump: jump !== undefined && !mayJump() };
       }
     }
@@ -99,12 +103,13 @@ export class RealEngines implements NodeEngines {
       if (route.jumpTo !== undefined && !this.options.mayJump()) throw new Error('the jump is no longer allowed');
 
       link.failure = undefined;
-      return connectToNode(node, route, closed).catch((error: unknown) => {
+      link.route = await (await import('./routes')).addHostKeyAlias(route);
+      return connectToNode(node, link.route, closed).catch((error: unknown) => {
         link.failure = { error, time: performance.now() };
         throw error;
       });
     };
-    const link: Link = { transport: new PooledTransport(nodeLabel(node), this.#pool, connect) };
+    const link: Link = { route, transport: new PooledTransport(nodeLabel(node), this.#pool, connect) };
     this.#links.set(key, link);
     return link;
   }

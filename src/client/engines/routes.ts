@@ -5,15 +5,16 @@ import type { Message } from '../../formats/message';
 import { orInEditor, say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
 import { listDockerContexts } from '../node/docker-contexts';
-import type { EngineEndpoint, SshHost } from '../node/endpoint';
-import { parseHost, sshDestination } from '../node/endpoint';
+import type { EngineEndpoint, JumpTarget, SshHost } from '../node/endpoint';
+import { listTargetOptions, parseHost, sshDestination } from '../node/endpoint';
+import { findHostKeyAlias } from '../node/ssh-jump';
 import type { UnreachedNode } from './node-engines';
 import { nodeLabel, plainHostname } from './node-engines';
 
 export interface Route {
   readonly endpoint: EngineEndpoint;
-  /** The node's IP address, if `endpoint` is the manager through which ssh jumps there. */
-  readonly jumpTo?: string;
+  /** The node, if `endpoint` is the manager through which ssh jumps there. */
+  readonly jumpTo?: JumpTarget;
 }
 
 /** Finds the context that has the node's host name. Docker itself makes up `default`, so that one says nothing. */
@@ -31,8 +32,17 @@ function contextNameOf(node: Node): string | undefined {
 }
 
 export function findJumpRoute(node: Node, manager: EngineEndpoint): Route | undefined {
-  const jumpTo = addressOf(node);
-  return jumpTo !== undefined && sshLoginOf(manager) ? { endpoint: manager, jumpTo } : undefined;
+  const address = addressOf(node);
+  return address !== undefined && sshLoginOf(manager) ? { endpoint: manager, jumpTo: { address } } : undefined;
+}
+
+/** Completes a jump from the user's SSH configuration. */
+export async function addHostKeyAlias(route: Route): Promise<Route> {
+  const login = sshLoginOf(route.endpoint);
+  if (!route.jumpTo || !login) return route;
+
+  const { address } = route.jumpTo;
+  return { ...route, jumpTo: { address, hostKeyAlias: await findHostKeyAlias(login, address) } };
 }
 
 function sshLoginOf(manager: EngineEndpoint): SshHost | undefined {
@@ -100,16 +110,17 @@ export function describeOtherEngine(node: Node, route: Route, manager: EngineEnd
   }
 
   const command = contextCommand('create', node, manager);
-  return say('The engine at {0} isn’t the node {1}, so run "{2}" with the right address.', route.jumpTo, name, command);
+  const { address } = route.jumpTo;
+  return say('The engine at {0} isn’t the node {1}, so run "{2}" with the right address.', address, name, command);
 }
 
 export function describeFailure(node: Node, { endpoint, jumpTo }: Route, why: string): Message {
   const name = nodeLabel(node);
-  const login = jumpTo === undefined ? undefined : sshLoginOf(endpoint);
-  if (!login)
+  const login = sshLoginOf(endpoint);
+  if (!jumpTo || !login)
     return say('The node {0} doesn’t answer ({1}), so check "{2}".', name, why, `docker --context ${name} info`);
 
-  const words = ['ssh', '-J', sshDestination(login), '-o', `HostName=${jumpTo}`, `ssh://${sshDestination(login)}`];
+  const words = ['ssh', '-J', sshDestination(login), ...listTargetOptions(jumpTo), `ssh://${sshDestination(login)}`];
   const command = words.map(quoteIfNeeded).join(' ');
   return say('The login to the node {0} failed ({1}), so log in once with "{2}".', name, why, command);
 }

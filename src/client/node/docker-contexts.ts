@@ -84,6 +84,11 @@ export async function configuredHeaders(place: DockerEnvironment = {}): Promise<
   return stringFields(config?.HttpHeaders);
 }
 
+/** Returns the keys that leave a terminal, if the user has chosen others than Ctrl-P and Ctrl-Q. */
+export async function configuredDetachKeys(place: DockerEnvironment = {}): Promise<string | undefined> {
+  return stringFields(await readJson(path.join(dockerFolder(place), 'config.json'))).detachKeys;
+}
+
 const headerPair = /^\s*([^=\s]+)\s*=(.*)$/s;
 
 /** Reads the first line of CSV, as Docker does. The error doesn't quote the text, which may have a key. */

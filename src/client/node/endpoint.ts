@@ -38,8 +38,20 @@ export interface SshHost {
   readonly user?: string;
   readonly port?: number;
   readonly path?: string;
-  /** The IP address of another machine. ssh then jumps through `host`, and uses the same login there. */
-  readonly jumpTo?: string;
+  /** Another machine. ssh then jumps through `host`, and uses the same login there. */
+  readonly jumpTo?: JumpTarget;
+}
+
+export interface JumpTarget {
+  readonly address: string;
+  /** The name of its host key, if that has to replace the jump host's `HostKeyAlias`. */
+  readonly hostKeyAlias?: string | undefined;
+}
+
+/** Returns ssh's options for the target. The jump host's shared connection would lead to the jump host itself. */
+export function listTargetOptions({ address, hostKeyAlias }: JumpTarget): string[] {
+  const alias = hostKeyAlias === undefined ? [] : ['-o', `HostKeyAlias=${hostKeyAlias}`];
+  return ['-o', `HostName=${address}`, '-o', 'ControlPath=none', ...alias];
 }
 
 /** Writes a login as `ssh -J` takes it: `[user@]host[:port]`. */

@@ -5,7 +5,7 @@ import { HttpsProxyAgent } from 'https-proxy-agent';
 import type { Dialler, DialRequest } from '../dial-transport';
 import { dial } from './dial';
 import { configuredHeaders } from './docker-contexts';
-import type { EngineEndpoint, EngineTls, ParsedHost } from './endpoint';
+import type { EngineEndpoint, EngineTls, JumpTarget, ParsedHost } from './endpoint';
 import { parseHost, redactedHost } from './endpoint';
 import { proxyFor } from './registry/proxy';
 import { privateSshConnections, sshConnections } from './ssh-pool';
@@ -15,8 +15,8 @@ type DirectHost = Exclude<ParsedHost, { kind: 'ssh' }>;
 export interface EngineOptions {
   /** The program to run in place of `ssh`. */
   readonly ssh?: string;
-  /** The IP address of the engine's machine, if the endpoint is only the SSH jump host. */
-  readonly jumpTo?: string | undefined;
+  /** The engine's machine, if the endpoint is only the SSH jump host. */
+  readonly jumpTo?: JumpTarget | undefined;
   /** True to share no SSH login with other transports, so that closing this one ends its logins at once. */
   readonly isPrivate?: boolean | undefined;
 }
@@ -29,7 +29,7 @@ export interface EngineOptions {
 export function realEngine(endpoint: EngineEndpoint, options: EngineOptions = {}): Dialler {
   const to = parseHost(endpoint);
   const { ssh, jumpTo, isPrivate } = options;
-  const address = jumpTo ?? redactedHost(endpoint.host);
+  const address = jumpTo?.address ?? redactedHost(endpoint.host);
   const openSsh = isPrivate ? privateSshConnections : sshConnections;
   const connections =
     to.kind === 'ssh' ? openSsh({ ...to, ...(jumpTo && { jumpTo }) }, ssh) : socketConnections(endpoint, to);

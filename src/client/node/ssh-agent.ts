@@ -6,7 +6,7 @@ import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { attempt } from '../../api/errors';
 import type { SshHost } from './endpoint';
-import { sshDestination } from './endpoint';
+import { listTargetOptions, sshDestination } from './endpoint';
 import { isolatedOptions } from './programs';
 
 /** The number of characters of ssh's stderr that are kept for the error message. */
@@ -48,8 +48,7 @@ function jumpOptions(host: SshHost): string[] {
 
   const jumpHost = sshDestination(host);
   if (!plainLogin.test(jumpHost)) throw new Error(`ssh can't jump through ${jumpHost}`);
-  const settings = [`HostName=${host.jumpTo}`, 'ControlPath=none', 'ForwardAgent=no', 'ClearAllForwardings=yes'];
-  return ['-J', jumpHost, ...settings.flatMap((setting) => ['-o', setting])];
+  return ['-J', jumpHost, ...listTargetOptions(host.jumpTo), '-o', 'ForwardAgent=no', '-o', 'ClearAllForwardings=yes'];
 }
 
 /**
