@@ -62,7 +62,8 @@ const timeouts = { each: 3_000, total: 6_000, image: 2_000 };
 
 const timestamp = /^\d{4}-\d\d-\d\dT[\d:.]+Z /;
 const colour = /\p{Cc}\[[\d;]*m/gu;
-const engineError = /^Error grabbing logs: |incomplete log stream/;
+/** The engine writes its own failures into the log, without a time. */
+export const engineError = /^Error grabbing logs: |incomplete log stream/;
 
 /** A reader serves one look at a swarm, because it doesn't ask a silent node again. */
 export class LogReader {
@@ -191,7 +192,7 @@ const shorten = (text: string, characters: number): string =>
   text.length > characters ? text.slice(0, Math.max(0, text.lastIndexOf(' ', characters))) : text;
 
 /** Returns the variables of a task's image, if the engine has that image. */
-async function readImageVariables(client: EngineClient, { Spec }: Task): Promise<unknown> {
+export async function readImageVariables(client: EngineClient, { Spec }: Task): Promise<unknown> {
   const image = Spec.ContainerSpec?.Image;
   if (!image) return undefined;
 

@@ -28,6 +28,8 @@ const commands = new Map<string, () => Promise<Command>>([
   ['plan', async () => (await import('./simulations')).plan],
   ['deploy', async () => (await import('./simulations')).deploy],
   ['history', async () => (await import('./swarms')).history],
+  ['status', async () => (await import('./swarms')).status],
+  ['logs', async () => (await import('./swarms')).logs],
   ['exec', async () => (await import('./swarms')).exec],
   ['connections', async () => (await import('./simulations')).connections],
   ['test', async () => (await import('./sh')).test],
@@ -65,7 +67,7 @@ async function main([name, ...rest]: readonly string[]): Promise<number> {
 const end = (): void => void process.stdout.write('', () => process.stderr.write('', () => process.exit()));
 
 /** These commands may print for ever. The others go on after their reader has left, so that their status still counts. */
-const endlessCommands = ['sh', 'serve', 'exec'];
+const endlessCommands = ['sh', 'serve', 'exec', 'logs'];
 /** The status of a process that SIGPIPE has ended. */
 const closedPipeStatus = 141;
 

@@ -20,6 +20,7 @@ import { withWritableSwarm } from '../real-swarm';
 import { handleStopSignals } from '../signals';
 import { catchFailure, printError, UsageError } from '../usage';
 import { sumUp } from './endings';
+import { printJson } from './json';
 import { loadStacks, makeDeployRequest } from './plan';
 import { readStatedRequest, readStatedStack, refuseEmptyArguments } from './request';
 import type { Run, Values } from './run';
@@ -39,7 +40,12 @@ export async function deploy(args: readonly string[]): Promise<number> {
       const loaded = await loadStacks(request, values);
       return await withRun(values, request.settings, async (run) => {
         const own = await makeDeployRequest(run, loaded);
-        return sumUp(run, [...own.stacks.keys()], await deployStacks(own, makeSurface(run, own.stacks.size)));
+        const stacks = [...own.stacks.keys()];
+        const endings = await deployStacks(own, makeSurface(run, stacks.length));
+
+        const status = sumUp(run, stacks, endings);
+        printJson(run, stacks, endings, status);
+        return status;
       });
     }
 
@@ -49,7 +55,10 @@ export async function deploy(args: readonly string[]): Promise<number> {
     return withRun(values, own, async (run) => {
       const ending = await rollBack({ ...run.settings, stack, to }, makeSurface(run));
       if (ending.reason && !ending.target) tell(describeOtherTargets(to));
-      return statusOf([ending]);
+
+      const status = statusOf([ending]);
+      printJson(run, [stack], [ending], status);
+      return status;
     });
   }, describeError);
 }
@@ -71,6 +80,8 @@ function readTarget({ rollback, to, yes }: Values): RollbackTarget | undefined {
   return { number: Number(to) };
 }
 
+type Notes = Pick<Run, 'judgements' | 'owned' | 'printed' | 'rollbackPlans'>;
+
 function withRun(given: Values, { context, ...settings }: SwarmSettings, act: (run: Run) => Promise<number>) {
   const stated = Object.entries({ ...settings, context: given.host === undefined ? context : undefined });
   const values: Values = { ...Object.fromEntries(stated.filter(([, value]) => value !== undefined)), ...given };
@@ -85,14 +96,14 @@ function withRun(given: Values, { context, ...settings }: SwarmSettings, act: (r
     detaches: values.detach,
     withRegistryAuth: values['with-registry-auth'],
   } as const;
-  const options = { values, gate, settings: own, ignored: readIgnoredCodes(values.ignore), judgements: [] };
+  const options = { values, gate, settings: own, ignored: readIgnoredCodes(values.ignore) };
+  const notes: Notes = { judgements: [], owned: new Map(), printed: new Set(), rollbackPlans: new Map() };
 
   const stop = new AbortController();
   const place = { ...given, statedContexts: context === undefined ? [] : [context] };
   return withWritableSwarm(
     place,
-    (client) =>
-      runUntilSignal({ ...options, client, signal: stop.signal, owned: new Map(), printed: new Set() }, stop, act),
+    (client) => runUntilSignal({ ...options, ...notes, client, signal: stop.signal }, stop, act),
     'deploy',
   );
 }

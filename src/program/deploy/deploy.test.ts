@@ -515,3 +515,32 @@ it.each([
     if (status !== 0) expect((await run(planWithoutProject, ...args)).status).toBe(0);
   },
 );
+
+it('--format json prints one result, with the release, the problems and the rollback', async () => {
+  const swarm = await openSwarm();
+  const send = async (web: object, ...args: string[]) => {
+    const { status, out, err } = await swarm.release({ web }, '--yes', '--format', 'json', ...args);
+    const result = JSON.parse(out);
+    expect([result.status, err]).toEqual([status, expect.stringContaining('Plan for')]);
+    return result;
+  };
+  const crashing = { image: 'alpine:3.22', command: ['sh', '-c', 'exit 1'] };
+
+  const good = await send({ image: 'nginx:1.27' });
+  expect(good).toMatchObject({ status: 0, stacks: [{ stack: 'shop', outcome: 'well', release: 1 }] });
+
+  const refused = await send(crashing);
+  expect(refused).toMatchObject({ status: 1, stacks: [{ outcome: 'refused', findings: [] }] });
+  expect(refused.stacks[0].release).toBeUndefined();
+  expect(refused.stacks[0].problems).toContainEqual(expect.objectContaining({ isBlocking: true }));
+
+  // The plan can't know that the nodes will pause.
+  swarm.hooks.beforeWrite = async () => {
+    for (const { ID, Version, Spec } of await swarm.client.nodes.list())
+      await swarm.client.nodes.update(ID, Version.Index, { ...Spec, Availability: 'pause' });
+  };
+  const larger = { image: 'nginx:1.27', deploy: { replicas: 2 } };
+  const [failed] = (await send(larger, '--failure-action', 'rollback')).stacks;
+  expect(failed).toMatchObject({ outcome: 'failed', release: 2, rollback: { outcome: 'well', restores: 1 } });
+  expect(failed.findings).toContainEqual(expect.objectContaining({ severity: 'error' }));
+});

@@ -8,6 +8,7 @@ import { escapeCiCommands, oneLine } from '../../formats/one-line';
 import { quoteIfNeeded } from '../../formats/words';
 import type { Gate } from '../../problems/gate';
 import type { Judgement } from '../../problems/judgement';
+import type { JudgedPlan } from '../../trials/plan/plan';
 import { reportMarkdown } from '../../trials/report/markdown';
 import type { Report } from '../../trials/report/report';
 import { reportText } from '../../trials/report/text';
@@ -31,6 +32,8 @@ export interface Run {
   readonly owned: Map<string, Ownership>;
   /** The lines below the results so far. */
   readonly printed: Set<string>;
+  /** The plan of each stack's rollback, as far as the output may show it. */
+  readonly rollbackPlans: Map<string, JudgedPlan>;
   /** What the last plan of the files rests on. */
   basis?: Report['basis'];
 }
@@ -39,13 +42,15 @@ export function clearProgress(): void {
   if (process.stderr.isTTY) process.stderr.write('\r\x1b[K');
 }
 
+/** With JSON, the standard output has only that. */
 export function printReport({ values }: Run, report: Report): void {
+  const stream = values.format === 'json' ? process.stderr : process.stdout;
   const text =
     values.format === 'markdown'
       ? reportMarkdown(report)
-      : breakLongLines(reportText(report, paletteOf()), lineWidth());
+      : breakLongLines(reportText(report, paletteOf(stream)), lineWidth());
   clearProgress();
-  process.stdout.write(escapeCiCommands(`${text}\n`));
+  stream.write(escapeCiCommands(`${text}\n`));
 }
 
 /** The standard output has only the reports. */

@@ -85,6 +85,8 @@ function reportOfRollback(run: Run, release: Rollback, plans: readonly JudgedPla
   const { history, target } = release;
   const known = { swarm: history.cluster, specs: target.services };
   const shown = isPassedOn(run.values) ? withoutPrivateValues(plans, known) : plans;
+  if (shown[0]) run.rollbackPlans.set(history.stack, shown[0]);
+
   const basis = { swarm: [`It returns to ${describeTarget(target)}.`], stacks: [] };
   const report = reportOfRelease(shown, { basis, isVerbose: run.values.verbose });
   return { ...report, title: `Plan for the rollback of stack ${history.stack}` };

@@ -32,7 +32,7 @@ export const deploy = {
     ...shared.wait,
     quiet: { group: 'output', short: 'q', takesBoolean: true, text: 'Show no progress' },
     'show-values': shared.showValues,
-    format: shared.format('markdown'),
+    format: shared.format('markdown', 'json'),
     verbose: { group: 'output', text: 'Also show each write, the progress in a log, and the caveats that are not new' },
     ignore: shared.ignore,
     'fail-on': shared.failOn,

@@ -1,6 +1,7 @@
 import { deploy, history } from './deploy';
 import { exec } from './exec';
 import * as shared from './shared';
+import { logs, status } from './status';
 import type { Command } from './types';
 
 /** Every command with its options. Parsing, help, suggestions and completion all read this table. */
@@ -434,6 +435,10 @@ export const commands = {
   },
 
   deploy,
+
+  status,
+
+  logs,
 
   history,
 

@@ -3,18 +3,20 @@ import path from 'node:path';
 import { onTestFinished, vi } from 'vitest';
 import { folderWith } from '../../../test/testing/folder';
 import { openSimulation } from '../../../test/testing/simulation';
+import type { EngineRequest, EngineResponse } from '../../simulation/engine/http';
 import { listenHttp } from '../../simulation/engine/listeners/http-listener';
 import { catchOutput } from './testbed';
 
 type Command = (args: string[]) => Promise<number>;
 
 /** Serves a paused simulation on a socket until the test ends, so that the program's commands can run on it. */
-export async function servedSwarm() {
+export async function servedSwarm(intercept?: (request: EngineRequest) => EngineResponse | undefined) {
   const folder = folderWith({});
   const socket = path.join(folder, 's');
   const simulation = await openSimulation({ paused: true });
-  const listener = await listenHttp({ kind: 'unix', path: socket }, (request) =>
-    simulation.live.request('swarm-1', request),
+  const listener = await listenHttp(
+    { kind: 'unix', path: socket },
+    async (request) => intercept?.(request) ?? simulation.live.request('swarm-1', request),
   );
   onTestFinished(async () => {
     vi.restoreAllMocks();

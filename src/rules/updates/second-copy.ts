@@ -1,8 +1,7 @@
 import type { ServiceSpec } from '../../api';
 import { say } from '../../formats/message';
-import { isRuleLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
-import { callsIn } from '../../formats/proxies/traefik/rules';
 import { stackOf } from '../../observation/observation';
+import { listSites } from '../../observation/sites';
 import { shortList } from '../../observation/swarm-problem';
 import type { Problem } from '../../problems/problem';
 import { specInFiles } from '../../stack/change/file-values';
@@ -80,29 +79,6 @@ function listShared(own: ServiceSpec, theirs: ServiceSpec): string[] {
   const ports = portsOf(own).filter((port) => portsOf(theirs).some((other) => portsClash(port, other, true)));
 
   return [...inBoth(listSites), ...ports.map(({ published }) => `:${published}`), ...inBoth(listStorage)];
-}
-
-const siteVariable = /^VIRTUAL_HOST=/;
-const caddyLabel = /^caddy(?:_\d+)?$/;
-const separators = /[\s,]+/;
-
-/** Returns the host names under which a proxy offers a service, each with its paths. */
-function listSites({ Labels = {}, TaskTemplate: { ContainerSpec } }: ServiceSpec): string[] {
-  const rules = readTraefikLabels({ ...ContainerSpec?.Labels, ...Labels }).filter(isRuleLabel);
-  const ofTraefik = rules.flatMap(({ value }) => {
-    const valuesOf = (start: string) =>
-      callsIn(value).flatMap(({ name, values }) => (name.toLowerCase().startsWith(start) ? values : []));
-    const hosts = valuesOf('host').filter((host) => host !== '*');
-    return hosts.map((host) => host.toLowerCase() + valuesOf('path').join(' '));
-  });
-
-  const lists = [
-    ...(ContainerSpec?.Env ?? [])
-      .filter((pair) => siteVariable.test(pair))
-      .map((pair) => pair.replace(siteVariable, '')),
-    ...Object.entries(Labels).flatMap(([key, value]) => (caddyLabel.test(key) ? value : [])),
-  ];
-  return [...ofTraefik, ...lists.flatMap((list) => list.toLowerCase().split(separators)).filter(Boolean)];
 }
 
 /** A volume on a file server is the same storage under any name. */

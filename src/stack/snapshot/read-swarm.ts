@@ -106,7 +106,7 @@ async function unlistedNetworks(
 const ifAllowed = <T>(question: Promise<T>): Promise<T | undefined> =>
   question.catch((error: unknown) => (isBrokenAnswer(error) ? Promise.reject(error) : undefined));
 
-async function ask<T>({ transport }: EngineClient, kind: string, question: Promise<T>): Promise<T> {
+export async function ask<T>({ transport }: EngineClient, kind: string, question: Promise<T>): Promise<T> {
   try {
     return await question;
   } catch (error) {
@@ -119,7 +119,7 @@ function errorReason({ message }: Error): string {
   return message.replace(/^.*(?:\baborted|socket hang up|ECONNRESET)( \(.*\))?$/s, 'the connection was lost$1');
 }
 
-async function infoOfManager(client: EngineClient): Promise<SystemInfo> {
+export async function infoOfManager(client: EngineClient): Promise<SystemInfo> {
   const { label } = client.transport;
   const info = await client.system.info().catch((error: Error) => {
     // Add the engine's address to the message, unless the transport's error already includes it.

@@ -9,6 +9,7 @@ import type { TriedConnection } from '../../trials/connections/connection';
 import type { ClusterState } from './cluster-state';
 import type { Connection } from './connection';
 import { shortfallText } from './resources';
+import { findWorstProblem } from './state-words';
 
 /** The interval for rechecking problems that depend on time, and the longest slice of work, in wall milliseconds. */
 const pace = { again: 3_000, slice: 3 };
@@ -105,7 +106,8 @@ export class Health {
 
   /** Returns the worst error or warning of a service. */
   of(id: string): ServiceProblem | undefined {
-    return this.#states.get(id)?.problems.find(({ level }) => level !== 'note');
+    const state = this.#states.get(id);
+    return state && findWorstProblem(state);
   }
 
   /** Returns the last failure in a task's slot, if that slot keeps failing. */

@@ -1,21 +1,11 @@
+import type { splitLine } from '../../client/log-lines';
 import { formatMessage } from '../../formats/message';
 import { shortName, stackLabel } from '../../stack/convert/namespace';
 import type { ClusterModel } from './cluster-model';
 import { t } from './l10n';
 import { nodeName } from './rows/task-rows';
 
-export { type LogLine, logLines } from '../../client/log-lines';
-
-const timePattern = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{3})?)\d*Z ?/;
-const detailsPattern = /^\S*com\.docker\.swarm\.task\.id=([^,\s]*)\S* ?/;
-
-/** Splits off the time and the details that the engine puts before a line. The time is in UTC, to the millisecond. */
-export function splitLine(line: string): { readonly time?: string; readonly taskID?: string; readonly text: string } {
-  const [stamp = '', time] = timePattern.exec(line) ?? [];
-  const rest = line.slice(stamp.length);
-  const [details = '', taskID] = detailsPattern.exec(rest) ?? [];
-  return { ...(time && { time: `${time}Z` }), ...(taskID && { taskID }), text: rest.slice(details.length) };
-}
+export { type LogLine, logLines, splitLine } from '../../client/log-lines';
 
 /** Formats a line as `13:52:10 app.1 | text`. A global service's task is named after its node. */
 export function formatLogLine(model: ClusterModel, { time, taskID, text }: ReturnType<typeof splitLine>): string {

@@ -47,21 +47,34 @@ export async function measureTasks(
   tasks: readonly Task[],
   signal?: AbortSignal,
 ): Promise<NodeUsage> {
-  const measured = new Map<string, Usage>();
   const { client, reason } = await engines.engineOf(node, { isBackground: true });
-  if (!client) return { tasks: measured, note: editorText(reason) };
+  if (!client) return { tasks: new Map(), note: editorText(reason) };
 
+  return measureOnEngine(client, tasks, model.simulated, signal).catch((error: unknown) =>
+    describeSilence(node, error),
+  );
+}
+
+/** Measures tasks with the client of their own node. */
+export async function measureOnEngine(
+  client: EngineClient,
+  tasks: readonly Task[],
+  isSimulated: boolean,
+  signal?: AbortSignal,
+): Promise<NodeUsage> {
+  const measured = new Map<string, Usage>();
   const measure = async (task: Task) => {
-    const usage = await measureContainer(client, containerOf(task) ?? '', model.simulated, signal).catch(ignoreIfGone);
+    const usage = await measureContainer(client, containerOf(task) ?? '', isSimulated, signal).catch(ignoreIfGone);
     if (usage) measured.set(task.ID, usage);
   };
-  try {
-    await Promise.all(tasks.map(measure));
-    return { tasks: measured };
-  } catch (error) {
-    return { tasks: new Map(), note: t('The node {0} doesn’t answer ({1}).', nodeLabel(node), messageOf(error)) };
-  }
+  await Promise.all(tasks.map(measure));
+  return { tasks: measured };
 }
+
+export const describeSilence = (node: Node, error: unknown): NodeUsage => ({
+  tasks: new Map(),
+  note: t('The node {0} doesn’t answer ({1}).', nodeLabel(node), messageOf(error)),
+});
 
 function ignoreIfGone(error: unknown): undefined {
   if (isRefusal(error) && error.status === 404) return undefined;

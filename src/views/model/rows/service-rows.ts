@@ -1,5 +1,4 @@
 import type { Service } from '../../../api';
-import type { ServiceState } from '../../../diagnosis';
 import { formatMessage } from '../../../formats/message';
 import { isUpdating } from '../../../observation/observation';
 import { shortList } from '../../../observation/swarm-problem';
@@ -12,6 +11,8 @@ import { t } from '../l10n';
 import { factsMarkdown } from '../markdown';
 import { findMissingVariable } from '../required-variables';
 import { canRollBack } from '../rollback';
+import type { TaskCounts } from '../state-words';
+import { countSteadyTasks, findShortCause, formatTaskCounts, isAllCompleted } from '../state-words';
 import { termHovers } from '../terms';
 import { connectionRows, connectionTooltip, firstQuestion, foldedConnectionRows } from './connection-rows';
 import { taskContainers } from './container-rows';
@@ -105,31 +106,20 @@ export function serviceTaskCounts({ health, survivors }: ClusterModel, { ID, Ser
 export function steadyTaskCounts(model: ClusterModel, service: Service): TaskCounts {
   const counts = serviceTaskCounts(model, service);
   const state = model.health.stateOf(service.ID);
-  return state?.kind === 'sick' && !model.survivors ? { ...counts, running: counts.running - state.looping } : counts;
+  return state && !model.survivors ? countSteadyTasks(state) : counts;
 }
 
 /** Counts a service's tasks that run on while all managers are off. */
 export const survivorsText = (model: ClusterModel, service: Service): string | undefined =>
   model.survivors && !hasCompleted(model, service) ? t('{0} still running', replicasOf(model, service)) : undefined;
 
-type TaskCounts = Pick<ServiceState, 'running' | 'completed' | 'wanted'>;
-
-export const isAllCompleted = ({ running, completed, wanted }: TaskCounts): boolean =>
-  completed > 0 && completed >= wanted && running === 0;
-
 /** Returns true if all tasks of a service have completed their work. */
 export const hasCompleted = (model: ClusterModel, service: Service): boolean =>
   isAllCompleted(serviceTaskCounts(model, service));
 
 /** Formats a service's replicas as `2/3`, `1/2 (1 completed)` or `completed`. A completed task isn't missing. */
-export function replicasOf(model: ClusterModel, service: Service, counts = steadyTaskCounts(model, service)): string {
-  if (hasCompleted(model, service)) return t('completed');
-
-  const { running, completed, wanted } = counts;
-  if (completed === 0) return `${running}/${wanted}`;
-
-  return t('{0}/{1} ({2} completed)', running, Math.max(running, wanted - completed), completed);
-}
+export const replicasOf = (model: ClusterModel, service: Service, counts = steadyTaskCounts(model, service)): string =>
+  hasCompleted(model, service) ? t('completed') : formatTaskCounts(counts);
 
 /** Formats a service's ports: ingress ports first, then host ports. */
 export function portsOf({ Endpoint, Spec }: Service): string {
@@ -205,8 +195,7 @@ function publishedPortsText({ Endpoint, Spec }: Service): string | undefined {
 /** Summarizes a service's problem or update. A normal start has no text, since the count and icon show it. */
 export function serviceProblemText({ health }: ClusterModel, service: Service, isBrief = false): string | undefined {
   const state = health.stateOf(service.ID);
-  const isStarting = state?.kind === 'changing' && !isUpdating(service);
-  const reason = (isStarting ? undefined : state?.reason) ?? health.of(service.ID)?.reason;
+  const reason = state && findShortCause(service, state, health.of(service.ID));
   return reason && formatMessage(isBrief ? withoutExitCount(reason) : reason, t);
 }
 
