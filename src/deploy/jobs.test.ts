@@ -1,6 +1,8 @@
 // No write cuts a job off, and a rollback runs none. The tasks decide each wait here.
 import { describe, expect, it } from 'vitest';
 import { english } from '../formats/message';
+import type { History } from './history';
+import { withoutJobRuns } from './jobs';
 import { openSwarm } from './testing/machine';
 
 const { newStack, client, trial } = await openSwarm(1);
@@ -190,4 +192,35 @@ it.each([
   const { prerequisites } = await stack.release({ services: Object.fromEntries(services) });
   const described = [...prerequisites].map(([name, needed]) => `${name}: ${needed}`).join('; ');
   expect(described.replaceAll(`${stack.name}_`, '')).toBe(expected);
+});
+
+it.each([
+  ['failed', {}, true],
+  ['rejected', {}, true],
+  ['failed running', {}, true],
+  ['failed complete', {}, false],
+  ['complete pending', {}, false],
+  ['failed complete pending', {}, true],
+  ['running', {}, false],
+  ['new', {}, true],
+  ['failed', { Condition: 'none' }, false],
+])('a rollback stops a job with the tasks "%s" and the restart policy %j: %s', (states, RestartPolicy, stops) => {
+  const Spec = { Name: 'migrate', Mode: { ReplicatedJob: { TotalCompletions: 2 } }, TaskTemplate: { RestartPolicy } };
+  const running = [{ ID: 'job', Spec }];
+  const tasks = states.split(' ').map((State) => ({ ServiceID: 'job', DesiredState: 'complete', Status: { State } }));
+  const history = { running, state: [Spec], cluster: { services: running, tasks } } as unknown as History;
+
+  const [written] = withoutJobRuns(history, history.state);
+  expect(written?.Mode?.ReplicatedJob?.TotalCompletions).toBe(stops ? 0 : 2);
+});
+
+it('Cancel ends the wait for a job at once', async () => {
+  const stack = newStack();
+  await stack.deploy(file(1, 'sleep 999', kinds['a replicated job']));
+  const cancel = new AbortController();
+  const began = trial.now;
+
+  const way = { signal: cancel.signal, on: { waiting: () => cancel.abort() } };
+  expect((await stack.deploy(file(2, 'true', kinds['a replicated job']), way)).outcome).toBe('stopped');
+  expect(trial.now - began).toBeLessThan(5_000);
 });
