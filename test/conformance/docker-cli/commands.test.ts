@@ -105,6 +105,10 @@ function masked({ folder }: Place, { exit, out, err }: Outcome, running: boolean
   return { exit, out: mask(out), err: mask(err) };
 }
 
+/** The list of contexts has a column that is as wide as the path of the test's folder. */
+const withoutPathWidth = (outcome: Outcome): Outcome =>
+  outcome.out.includes('DOCKER ENDPOINT') ? { ...outcome, out: outcome.out.replace(/ {2,}/g, '  ') } : outcome;
+
 const scenarios = readScenarios();
 const commandsOf = ({ steps }: Scenario) => steps.flatMap((step) => ('line' in step ? [step] : []));
 const numbered = (scenario: Scenario) => commandsOf(scenario).map(({ line }, index) => [line, index] as const);
@@ -148,7 +152,7 @@ describe.skipIf(process.env.RECORD)('our docker CLI compared with recordings of 
       const { tape, ...expected } = outcomes[scenario.name]![index]!;
       const engine = new ReplayingTransport([...tape]);
       const ours = await runOurs(place, commandsOf(scenario)[index]!, () => engine, clock);
-      expect(masked(place, ours, scenario.running)).toEqual(expected);
+      expect(withoutPathWidth(masked(place, ours, scenario.running))).toEqual(withoutPathWidth(expected));
     });
   });
 });
