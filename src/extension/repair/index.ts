@@ -68,7 +68,7 @@ async function findAll(find: FindRepair, connections: readonly TriedConnection[]
 /** Returns the present results of the connection that an argument names, or of a service's broken connections. */
 function connectionsOf({ connections }: App, argument: unknown): TriedConnection[] {
   // While VS Code redraws a tree, it passes no row. Each fix names its service, so the user can still choose.
-  if (argument === undefined) return connections.state.tried.filter(isOpenToRepair);
+  if (!argument) return connections.state.tried.filter(isOpenToRepair);
 
   const row = isRecord(argument) && isRecord(argument.row) ? argument.row : argument;
   const { connection, object } = isRecord(row) ? row : {};
