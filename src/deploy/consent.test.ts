@@ -1,4 +1,4 @@
-// What a run does when the plan, the user or another client decides against it.
+// These tests stop a run through its plan, its user or another client.
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { JudgedPlan } from '../trials/plan/plan';
 import { findObjection, withFreshPlans } from './attempts';

@@ -25,7 +25,7 @@ import { hasPassed } from './run';
 import type { Surface } from './session';
 import { openSession, readHistories } from './session';
 
-/** What a plan needs to judge the very specs that the releases send. */
+/** The run gives these facts to the plan, so that it judges exactly the specs that the releases send. */
 export interface PlanFacts {
   readonly cluster: ClusterView;
   /** The releases that the run records before its own. */

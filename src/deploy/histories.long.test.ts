@@ -6,7 +6,7 @@ import { describeState } from './testing/releases';
 import type { Action, Decisions, Result, World } from './testing/world';
 import { actions, emptyWorld, listServing, productDecisions, works } from './testing/world';
 
-/** What really happened, whatever the records say. */
+/** The test keeps the true events here, independently of the records. */
 interface Past {
   readonly names: readonly string[];
   readonly world: World;

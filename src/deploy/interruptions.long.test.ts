@@ -34,7 +34,7 @@ interface Scenario {
   /** The files of the releases that have worked before. */
   readonly earlier: readonly object[];
   readonly act: (stack: Stack, way: Way) => Promise<Ending>;
-  /** What the swarm has if the run passes. */
+  /** The swarm has this state if the run passes. */
   readonly named?: string;
 }
 

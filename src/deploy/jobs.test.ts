@@ -98,7 +98,7 @@ it.each([
   ['none', 'api', {}],
   ['on-failure', 'setup', { labels: { 'swarmscope.one-shot': 'false' } }],
   ['on-failure', 'setup', { labels: { 'traefik.enable': 'true' } }],
-])('a server with the restart condition %s is no job (%s, %j)', async (condition, name, more) => {
+])('a server with the restart condition %s doesn’t count as a job (%s, %j)', async (condition, name, more) => {
   const stack = newStack();
   const deploy = { restart_policy: { condition }, ...more };
   await stack.deploy(file(1, 'sleep 99999', deploy, name));

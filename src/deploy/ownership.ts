@@ -112,7 +112,7 @@ export class Ownership {
   /** The ID of the config that this run has claimed, and the config that it has created. */
   #claimed: string | undefined;
   #created: { readonly id: string; readonly record: ReleaseRecord } | undefined;
-  /** What this run has noted about its own release. */
+  /** This run has noted these facts about its own release. */
   #facts: Partial<ReleaseFacts> = {};
   #heart: Disposable | undefined;
   #lastBeat = 0;

@@ -1,4 +1,4 @@
-// What a run needs from the command or the editor, and what it tells them.
+// Defines the types through which a run talks to the command or the editor.
 import type { Service, SystemInfo } from '../api';
 import type { EngineClient } from '../client/engine-client';
 import type { Observation } from '../diagnosis';
@@ -66,7 +66,7 @@ export interface WaitRequest extends WaitLimits {
 /** The milliseconds after which a wait ends. */
 export const defaultTimeout = 10 * 60_000;
 
-/** What the user has stated about any run. */
+/** The user states these settings for a deployment or a rollback. */
 export interface RunSettings extends WaitLimits {
   readonly gate: Gate;
   /** With `given`, the run asks nothing. Harm stops it, unless the user decides about that too, with `ask-always`. */

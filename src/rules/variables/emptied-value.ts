@@ -25,7 +25,7 @@ export const emptiedValue: Cause = {
     details: [
       'A value is cut off if a file of variables builds it from another variable that is unset or empty. That also happens to a password with a dollar sign, unless it is in single quotes.',
       'A running credential is never replaced by an empty or an encrypted value, also not through `${NAME:-}`, a bare name or an env file. Nor does a service lose its variables to an env file that has no values.',
-      'It is no problem if the running value shows that the variable was empty before, or if a new service only passes a bare name on. Against a description of a swarm, only a value that the deployment would clear counts.',
+      'The plan passes if the variable was already empty in the running service, or if a new service only passes a bare name on. Against a description of a swarm, only a value that the deployment would clear counts.',
     ],
     fix: 'Export the variable, or give its file with `--variables`, because `docker stack deploy` doesn’t read `.env`. If the value may be empty, write `${NAME:-}`.',
   },

@@ -24,7 +24,7 @@ export const shellValue: Cause = {
     title: 'A value of your shell would go to the swarm',
     what: 'Your shell has another credential than a file of variables states, as after `source .env` or with direnv. Or a variable that the system sets, such as `USER` or `HOME`, would replace a running value.',
     details: [
-      'It is no problem if the stack already runs with the shell’s value. A variable that is no credential, such as `TAG`, may always override a file.',
+      'The plan passes if the stack already runs with the shell’s value. The shell may always override a variable that doesn’t hold a credential, such as `TAG`.',
       'A value that gains only a carriage return counts too. A shell keeps that if it reads a file with the line ends of Windows.',
     ],
     fix: 'Unset the variable in your shell, or write the value into a file of variables.',

@@ -14,7 +14,7 @@ export const unfilledTemplate: Cause = {
   inFiles: checkTemplates,
   page: {
     title: 'Swarm doesn’t fill in this template',
-    what: 'The process gets the braces as text. So each task announces the same name, which nobody can resolve.',
+    what: 'Swarm passes the braces to the process unchanged. So each task announces the same name, and other tasks can’t resolve it.',
     rule: 'Swarm fills in templates such as `{{.Task.Slot}}` only in the host name, the variables and the mounts, and in a config or secret that has `template_driver: golang`.',
     details: [
       'A text that calls `docker`, or that has a format or a template, may be meant for its program, and gets no warning.',
