@@ -114,7 +114,7 @@ export class DialTransport implements Transport {
     const ping = async () => {
       const failure = await this.request({ method: 'GET', path: '/_ping' }).catch((error: unknown) => error);
       if (!this.#waiting.has(own)) return;
-      if (failure instanceof TimedOut) giveUp();
+      if (isTimedOut(failure)) giveUp();
       else if (failure instanceof Error) own.abort(failure);
       else timer = setTimeout(ping, pingInterval * 1_000);
     };

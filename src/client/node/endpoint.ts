@@ -54,6 +54,11 @@ export function listTargetOptions({ address, hostKeyAlias }: JumpTarget): string
   return ['-o', `HostName=${address}`, '-o', 'ControlPath=none', ...alias];
 }
 
+/** Returns ssh's last arguments before the remote command: the user, the port and the host. */
+export function listLoginArguments({ user, port, host }: SshHost): string[] {
+  return [...(user === undefined ? [] : ['-l', user]), ...(port === undefined ? [] : ['-p', String(port)]), '--', host];
+}
+
 /** Writes a login as `ssh -J` takes it: `[user@]host[:port]`. */
 export function sshDestination({ user, host, port }: Pick<SshHost, 'user' | 'host' | 'port'>): string {
   const machine = host.includes(':') ? `[${host}]` : host;

@@ -6,7 +6,7 @@ import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { attempt } from '../../api/errors';
 import type { SshHost } from './endpoint';
-import { listTargetOptions, sshDestination } from './endpoint';
+import { listLoginArguments, listTargetOptions, sshDestination } from './endpoint';
 import { isolatedOptions } from './programs';
 
 /** The number of characters of ssh's stderr that are kept for the error message. */
@@ -69,9 +69,8 @@ export class SshAgent extends http.Agent {
       // ssh runs in batch mode, because there may be no terminal for prompts. The log level hides the server's banner.
       ...['-o', 'BatchMode=yes', '-o', 'ConnectTimeout=30', '-o', 'LogLevel=ERROR', '-T'],
       ...jumpOptions(host),
-      ...(host.user === undefined ? [] : ['-l', host.user]),
-      ...(host.port === undefined ? [] : ['-p', String(host.port)]),
-      ...['--', host.host, 'docker'],
+      ...listLoginArguments(host),
+      'docker',
       // The remote shell parses this path, so special characters are stripped.
       ...(host.path === undefined ? [] : ['--host', `unix://${host.path.replace(/[^\w./-]/g, '')}`]),
       ...['system', 'dial-stdio'],

@@ -4,11 +4,10 @@ import { messageOf } from '../../api/errors';
 import type { EngineClient, LogOptions } from '../../client/engine-client';
 import { nodeLabel } from '../../client/engines/node-engines';
 import { logLines, splitLine } from '../../client/log-lines';
-import { isRefusal } from '../../client/transport';
 import { engineError } from '../../observation/logs';
 import type { Observation } from '../../observation/observation';
 import { byID, isDown } from '../../observation/observation';
-import { forEachConcurrently, NoAnswer } from '../../observation/requests';
+import { forEachConcurrently, NoAnswer, unlessGone } from '../../observation/requests';
 
 export interface TaskLine {
   readonly task: Task;
@@ -79,12 +78,11 @@ export async function readBacklog(
     if (isDown(node)) return void gaps.push(`The node ${name} is down, so the lines of its tasks are missing.`);
 
     for (const task of own) {
-      const error = room < 0 ? undefined : await readTask(task).catch((thrown: unknown) => thrown);
+      const error = room < 0 ? undefined : await unlessGone(readTask(task)).catch((thrown: unknown) => thrown);
       if (error instanceof NoAnswer)
         return void gaps.push(`The node ${name} has sent ${error.message}, so lines of its tasks are missing.`);
 
-      const isGone = isRefusal(error) && error.status === 404;
-      if (error && !isGone) gaps.push(`The log of the task ${task.ID} on ${name} can't be read: ${messageOf(error)}`);
+      if (error) gaps.push(`The log of the task ${task.ID} on ${name} can't be read: ${messageOf(error)}`);
     }
   }
 
