@@ -484,7 +484,8 @@ describe('suggested read-only commands that show the cause', () => {
       },
     }),
   )('the suggested read-only command shows the details of %s', async (_, fault) => {
-    const { swarm, command } = await commandOf(fault);
+    // The clock runs during the command, and the swarm mustn't delete a task that the command is reading.
+    const { swarm, command } = await commandOf(fault, ['docker swarm update --task-history-limit 10000']);
     const { out, err } = await swarm.run(command, fault.on);
     expect(out + err).toMatch(fault.shows);
   });
