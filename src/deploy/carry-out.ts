@@ -13,8 +13,12 @@ import { readRecords } from '../stack/releases/record';
 import { replacesTasks, specsByName } from '../stack/releases/state';
 import type { JudgedSwarm } from '../trials/doctor/judged';
 import { pollStack } from '../trials/doctor/poll-stack';
+import type { Traffic } from '../trials/doctor/traffic';
+import { findTraffic } from '../trials/doctor/traffic';
 import type { PreparedChange, Step } from '../trials/run/prepared/prepare';
 import { compareSecretsOn } from './attempts';
+import type { Bill } from './bill';
+import { countRequests } from './bill';
 import { listUnneeded, removeObjects } from './clean-up';
 import { awaitLeader, persist } from './clock';
 import { ExpectedState } from './expected-state';
@@ -26,9 +30,11 @@ import { listRecords, OutdatedPlan, Ownership, readNewest } from './ownership';
 import { isRollback } from './rollback';
 import type { Ending, Progress, Proposal, Run, WaitOutcome } from './run';
 import { orderSteps } from './step-order';
+import { withCalleesFirst } from './trial/order';
+import { removeAbandonedTrials, Trials } from './trial/trials';
 import { findTargetBefore } from './way-back';
 import { withholdSecrets } from './withheld';
-import type { AppliedChange } from './writes/apply';
+import type { AppliedChange, ApplyOptions } from './writes/apply';
 import { isWhollySent, sendSteps } from './writes/apply';
 import type { Conflict } from './writes/conflicts';
 import { conflictsOf } from './writes/conflicts';
@@ -54,6 +60,7 @@ export async function carryOut(run: Run, confirmed: Confirmed, progress: Progres
   const { history } = release;
   const { stack } = history;
 
+  await removeAbandonedTrials(client, history);
   const [change, sites] = await Promise.all([confirmed.prepare(), Promise.all(urls.map(run.isSiteUp))]);
   const look = lookAt(history, sites, settings.minUptime);
   const record = describeRelease(release, change, { sender, builds, look });
@@ -84,7 +91,9 @@ export async function carryOut(run: Run, confirmed: Confirmed, progress: Progres
   if (own) await progress.tell({ kind: 'owned', ownership: own });
 
   const expected = new ExpectedState(history.state, namesByID({ ...history.cluster, networks }));
-  const sending = new Sending(run, confirmed, progress, { own, before, look, expected, jobs });
+  const traffic = findTraffic(history.cluster.services ?? [], stack, release.state);
+  const trials = new Trials(run, confirmed, traffic, progress);
+  const sending = new Sending(run, confirmed, progress, { own, before, look, expected, jobs, traffic, trials });
   const ending = await sending.sendAndWatch({ ...change, steps }, needs.wait);
 
   const releases = { ...judged, records: [...judged.records, record], state: release.state };
@@ -122,8 +131,11 @@ interface Start {
   readonly expected: ExpectedState;
   /** The jobs whose tasks a write would end. */
   readonly jobs: ReadonlySet<string>;
+  readonly traffic: Traffic;
+  readonly trials: Trials;
 }
 
+type Gate = NonNullable<ApplyOptions['mayProceed']>;
 type Result = Omit<Ending, 'stack'>;
 
 class Sending {
@@ -143,7 +155,7 @@ class Sending {
 
   async sendAndWatch(change: PreparedChange, needsWait: boolean): Promise<Result> {
     const { own, expected } = this.start;
-    const applied = await this.#sendAll(change);
+    const applied = await this.#sendAll(change).finally(() => this.start.trials.stopAll());
     const isWhole = isWhollySent(applied) && !this.#stop;
 
     if (isWhole) await own?.note({ written: 'wholly', mark: expected.mark });
@@ -151,22 +163,61 @@ class Sending {
     await this.progress.tell({ kind: 'sent', applied });
 
     const result = isWhole ? await this.#watch(needsWait) : await this.#explainStop();
-    return { applied, judged: this.#judged, error: this.#error, record: own?.record, ...result };
+    const bill = await this.#countRequests(applied);
+    return { applied, bill, judged: this.#judged, error: this.#error, record: own?.record, ...result };
+  }
+
+  /** Only a run that has seen a result knows what it has cost. */
+  async #countRequests({ sent }: AppliedChange): Promise<Bill | undefined> {
+    const { own, before, traffic } = this.start;
+    if (!this.#judged || this.progress.signal.aborted || sent.length === 0) return undefined;
+
+    const bill = await countRequests(this.run.client, traffic, this.run.settings.billsFrom ?? before.now);
+    if (bill.requests) await own?.note({ requests: bill.requests });
+    return bill;
   }
 
   async #sendAll(change: PreparedChange): Promise<AppliedChange> {
     const { release } = this.confirmed;
-    const { steps, firstLateRemoval } = orderSteps(release, change.steps, this.start.jobs);
+    const { jobs, trials } = this.start;
+    const { steps, firstLateRemoval } = orderSteps(
+      release,
+      withCalleesFirst(change.steps, release, trials.callees),
+      jobs,
+    );
 
-    const applied = await this.#send(change, steps, async (step) => {
+    const applied = await this.#send(change, steps, async (step, complete) => {
       const isWrite = step.kind === 'services' && step.action !== 'remove';
-      if (isWrite) return this.#awaitReady(release.prerequisites.get(step.name) ?? [], this.run.settings.minUptime);
+      if (isWrite) return this.#mayWrite(complete(step), () => steps.slice(steps.indexOf(step)).map(complete));
       return step !== firstLateRemoval || this.run.settings.detaches || this.#awaitReady(this.#listSuccessors(), 0);
     });
     if (!isWhollySent(applied) || !release.paced || !(await this.#awaitReady(release.paced.names, 0))) return applied;
 
     const last = await this.#endPace(release.paced);
     return last ? { ...last, result: applied.result, sent: [...applied.sent, ...last.sent] } : applied;
+  }
+
+  /** Waits for what a service needs, and tries it. `listOpen` returns this step and the later ones. */
+  async #mayWrite(step: Step, listOpen: () => Step[]): Promise<boolean> {
+    const { release } = this.confirmed;
+    const { own, trials } = this.start;
+    const callees = trials.callees.get(step.name) ?? [];
+    if (!(await this.#awaitReady(release.prerequisites.get(step.name) ?? [], this.run.settings.minUptime)))
+      return false;
+    if (!(await this.#awaitReady(trials.listJobsBefore(step.name), 0))) return false;
+    if (!trials.isDue(step)) return this.#awaitReady(callees, 0);
+
+    const isOwner = async () => {
+      if (!(await own?.isOwner())) this.#stop = { outcome: 'replaced' };
+      return !this.#stop;
+    };
+    if (!(await isOwner())) return false;
+    await trials.startEarly(listOpen(), this.#ready);
+    if (!(await this.#awaitReady(callees, 0)) || !(await isOwner())) return false;
+
+    const failure = await trials.judge(step);
+    if (failure) [this.#judged, this.#stop] = [failure, { outcome: 'failed' }];
+    return !this.#stop;
   }
 
   async #endPace(paced: NonNullable<Confirmed['release']['paced']>): Promise<AppliedChange | undefined> {
@@ -185,16 +236,16 @@ class Sending {
   };
 
   readonly #breakOff = (error: unknown): undefined => {
-    this.#keepError(error);
+    if (!this.progress.signal.aborted) this.#keepError(error);
     this.#stop = { outcome: 'stopped' };
   };
 
-  #send(change: PreparedChange, steps: readonly Step[], isDue: (step: Step) => Promise<boolean>) {
+  #send(change: PreparedChange, steps: readonly Step[], isDue: Gate) {
     const { run, progress } = this;
     const { own, expected, jobs } = this.start;
 
-    const mayProceed = async (step: Step) => {
-      if (!(await isDue(step))) return false;
+    const mayProceed: Gate = async (step, complete) => {
+      if (!(await isDue(step, complete))) return false;
 
       const reason = await awaitJob(run, step, jobs, progress);
       if (reason) this.#stop = { outcome: 'stopped', reason };
@@ -208,7 +259,7 @@ class Sending {
       signal: progress.signal,
       pause: () => run.clock.sleep(pauseTime),
       retry: (send) => awaitLeader(run.clock, send),
-      mayProceed: (step) => mayProceed(step).catch((error: unknown) => this.#breakOff(error) ?? false),
+      mayProceed: (...inputs) => mayProceed(...inputs).catch((error: unknown) => this.#breakOff(error) ?? false),
       onStep: (step) => void progress.tell({ kind: 'step', step }),
       afterStep: (step) => expected.add([step]),
     });
@@ -236,7 +287,7 @@ class Sending {
   /** A wait that breaks off has seen no result. A failure is noted at once, before anything else can go wrong. */
   async #wait(only: readonly string[] | undefined, minUptime: number | undefined): Promise<WaitOutcome> {
     const { release, plan, urls, onRunning } = this.confirmed;
-    const { own, before, look, expected } = this.start;
+    const { own, before, look, expected, traffic, trials } = this.start;
     const { timeout, gracePeriod } = this.run.settings;
     const { signal } = this.progress;
     const { stack, cluster } = release.history;
@@ -253,6 +304,8 @@ class Sending {
         earlierJobs: jobs.map(({ Name }) => Name),
         planned: plan?.judgements,
         urls: only ? [] : urls,
+        traffic,
+        tried: [...trials.passed],
         signal,
         goesOn(services, areTasksRunning) {
           if (!only && areTasksRunning) onRunning?.();

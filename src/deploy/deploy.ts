@@ -24,6 +24,7 @@ import type { Ending, Proposal, Run, RunSettings, Session } from './run';
 import { hasPassed } from './run';
 import type { Surface } from './session';
 import { openSession, readHistories } from './session';
+import { chooseTrials } from './trial/choose';
 
 /** The run gives these facts to the plan, so that it judges exactly the specs that the releases send. */
 export interface PlanFacts {
@@ -107,7 +108,9 @@ async function propose(
     if (!release) throw new Error(`the plan has tried ${stack}, which isn't deployed`);
 
     const plan = tried && addProblems(tried, await findOldBuilds(client, release, settings, builds), request.gate);
-    proposals.push({ release, plan, builds, registry, prepare: once(() => release.prepare(client)) });
+    const isTried = request.trial !== false && !request.detaches;
+    const trials = isTried ? chooseTrials(release, plan?.compared?.connections ?? []) : [];
+    proposals.push({ release, plan, trials, builds, registry, prepare: once(() => release.prepare(client)) });
   }
   return proposals;
 }
@@ -212,6 +215,7 @@ async function undoFailure(run: Run<DeployRequest>, ending: Ending, urls: readon
     gate: defaultGate,
     to: 'automatic',
     newest: record,
+    billsFrom: ending.bill?.until,
   } as const;
   const rollback = await rollBack(request, run).catch(async (error: unknown) => {
     const broken: Ending = { stack, outcome: 'refused', error, isRollback: true };

@@ -24,6 +24,7 @@ export function listReleases({ stack, cluster, records, state }: History, showVa
       sender,
       commit: commit && { hash: commit.hash, hasEdits: commit.hasEdits },
       restores,
+      requests: record.requests,
       result: isBeingSent(record) ? 'sending' : summarizeFacts(record),
       isRunning: at === records.length - 1 && runsRelease(state, record),
       changes: before || number === 1 ? compareStates(before?.services ?? [], services, showValues) : undefined,

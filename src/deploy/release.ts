@@ -16,7 +16,7 @@ import type { ResolveImage } from '../stack/deploy/deploy';
 import { withTag } from '../stack/deploy/image';
 import { beforeDeploy } from '../stack/deploy/read';
 import type { Prerequisites } from '../stack/releases/order';
-import { findPrerequisites, inWritingOrder, withServiceOrder } from '../stack/releases/order';
+import { findPrerequisites, inWritingOrder, listDependencies, withServiceOrder } from '../stack/releases/order';
 import type { RecordContents } from '../stack/releases/record';
 import type { StackState } from '../stack/releases/state';
 import { specsByName } from '../stack/releases/state';
@@ -36,6 +36,8 @@ export interface Release {
   /** The specs of all services afterwards, also of those that stay as they are. */
   readonly state: StackState;
   readonly prerequisites: Prerequisites;
+  /** What `depends_on` lists. */
+  readonly dependencies?: Prerequisites;
   readonly versions: readonly Version[];
   readonly details: Pick<RecordContents, 'commit' | 'restores' | 'defaulted' | 'given' | 'sendsLogins'>;
   /** Returns the contents of those of these secrets that have a file. */
@@ -105,6 +107,7 @@ export async function makeRelease(
     history,
     state: prune ? specs : [...specs, ...obsolete],
     prerequisites,
+    dependencies: listDependencies(loaded.config, stack, wanted),
     versions,
     details: { commit, ...describeVariables(loaded, files.env), sendsLogins: loginOf !== undefined },
     readSecrets(names) {

@@ -1,5 +1,5 @@
 // Defines the types through which a run talks to the command or the editor.
-import type { Service, SystemInfo } from '../api';
+import type { Service, ServiceSpec, SystemInfo } from '../api';
 import type { EngineClient } from '../client/engine-client';
 import type { Observation } from '../diagnosis';
 import type { Message } from '../formats/message';
@@ -11,15 +11,18 @@ import type { ClusterView } from '../stack/checks';
 import type { SwarmSettings } from '../stack/project/types';
 import type { Commit, CreatedObject, ReleaseRecord } from '../stack/releases/record';
 import type { JudgedSwarm } from '../trials/doctor/judged';
+import type { Traffic } from '../trials/doctor/traffic';
 import type { WaitLimits } from '../trials/doctor/wait';
 import type { JudgedPlan } from '../trials/plan/plan';
 import type { PreparedChange, Step } from '../trials/run/prepared/prepare';
+import type { Bill } from './bill';
 import type { Clock } from './clock';
 import type { unpackHistory } from './history';
 import type { OutdatedPlan, Ownership } from './ownership';
 import type { LoginOf, Release } from './release';
 import type { Rollback } from './rollback';
 import type { SavedStates } from './saved-states';
+import type { TrialChoice } from './trial/choose';
 import type { AppliedChange } from './writes/apply';
 
 /** The machine that a run works from. The editor does the long calculations in another thread. */
@@ -38,6 +41,8 @@ export interface Session {
   planRollback(release: Rollback, facts: RollbackFacts, signal: AbortSignal): Promise<JudgedPlan | undefined>;
   wait(request: WaitRequest): Promise<JudgedSwarm>;
   isSiteUp(url: URL): Promise<boolean>;
+  /** Takes out of a trial's result what the output may not show of these specs and their logs. */
+  readonly hidePrivate?: (judged: JudgedSwarm, specs: readonly ServiceSpec[]) => JudgedSwarm;
 }
 
 export interface RollbackFacts {
@@ -58,6 +63,9 @@ export interface WaitRequest extends WaitLimits {
   /** The judgements of the release's plan. */
   readonly planned: readonly Judgement[] | undefined;
   readonly urls: readonly URL[];
+  readonly traffic: Traffic;
+  /** The services whose trials have passed. */
+  readonly tried: readonly string[];
   readonly signal: AbortSignal;
   /** Gets each poll's services. If it returns false, another client has overwritten one, and the wait ends with an error. */
   goesOn(services: readonly Service[], areTasksRunning: boolean): boolean;
@@ -74,6 +82,10 @@ export interface RunSettings extends WaitLimits {
   readonly urls: readonly URL[];
   /** If true, the run waits only for what a later write needs. */
   readonly detaches?: boolean | undefined;
+  /** If false, no service is tried beside its running tasks. */
+  readonly trial?: boolean | undefined;
+  /** The engine's time from which requests count, if that is before the first write. */
+  readonly billsFrom?: number | undefined;
   /** Without a value, a rollback sends the logins if the releases have. */
   readonly withRegistryAuth?: boolean | undefined;
 }
@@ -84,6 +96,7 @@ export const toRunSettings = (swarm: SwarmSettings, consent: RunSettings['consen
   gate: defaultGate,
   timeout: defaultTimeout,
   urls: [...new Set(swarm.url)].map((address) => new URL(address)),
+  trial: swarm.trial,
   withRegistryAuth: swarm['with-registry-auth'] || undefined,
 });
 
@@ -91,6 +104,8 @@ export interface Proposal<Own extends Release = Release> {
   readonly release: Own;
   /** Undefined if the user does without it. */
   readonly plan: JudgedPlan | undefined;
+  /** Says which services are tried, and why the others aren't. A rollback has none. */
+  readonly trials?: readonly TrialChoice[];
   /** Always returns the same requests. A later stack may need an earlier one's networks, so call it as late as you can. */
   readonly prepare: () => ReturnType<Release['prepare']>;
 }
@@ -106,6 +121,7 @@ export interface Phase {
 
 export type RunEvent =
   | { readonly kind: 'waiting'; readonly reason: Message }
+  | { readonly kind: 'trial'; readonly text: Message }
   | { readonly kind: 'planned'; readonly proposals: readonly Proposal[] }
   | { readonly kind: 'owned'; readonly ownership: Ownership }
   | { readonly kind: 'step'; readonly step: Step }
@@ -146,8 +162,10 @@ export interface Ending {
   readonly error?: unknown;
   readonly plan?: JudgedPlan | undefined;
   readonly applied?: AppliedChange | undefined;
-  /** The result of the last wait. */
+  /** The result of the last wait, or of a failed trial. */
   readonly judged?: JudgedSwarm | undefined;
+  /** What visitors have got since the first write. */
+  readonly bill?: Bill | undefined;
   /** Undefined if the release has changed nothing, so that there is nothing to take back. */
   readonly record?: ReleaseRecord | undefined;
   /** The services that another client has changed, and its release if it has recorded one. */

@@ -1,7 +1,7 @@
 // Waits for a stack, and lets the judge decide about it. `deploy`, `doctor --wait` and the editor all wait here.
 import type { Service } from '../api';
 import type { EngineClient } from '../client/engine-client';
-import type { Verdict, WatchedService } from '../diagnosis/wait';
+import type { Verdict } from '../diagnosis/wait';
 import type { Gate } from '../problems/gate';
 import type { Judgement } from '../problems/judgement';
 import { stops } from '../problems/judgement';
@@ -12,7 +12,7 @@ import type { Excuse } from '../trials/doctor/known-faults';
 import type { Examination } from '../trials/doctor/report';
 import { markIgnored, markSilenced } from '../trials/doctor/report';
 import type { StackWaitOptions } from '../trials/doctor/wait';
-import { waitForStack } from '../trials/doctor/wait';
+import { hasRunningTasks, waitForStack } from '../trials/doctor/wait';
 import type { WaitRequest } from './run';
 import { watchSites } from './sites';
 
@@ -56,6 +56,3 @@ function isOnlyAbout(names: readonly string[], { services = [], subject }: Probl
   const own = subject ? [...services, subject.name] : services;
   return own.length > 0 && own.every((name) => names.includes(name));
 }
-
-const hasRunningTasks = ({ state }: WatchedService): boolean =>
-  state.kind === 'well' || state.isVerifying === true || state.isMonitored === true;

@@ -5,9 +5,9 @@ import { compareNatural } from '../formats/natural';
 import type { Observation } from '../observation/observation';
 import { tasksByService } from '../observation/observation';
 import { dependenciesFirst } from '../observation/order';
-import { probeLabel } from '../observation/probed';
 import type { Diagnosis, SwarmProblem } from '../observation/swarm-problem';
 import { shortList } from '../observation/swarm-problem';
+import { isTemporary } from '../observation/temporary';
 import { byLevel } from '../problems/level';
 import { uncheckedEngines } from '../rules/nodes/engine-fault';
 import { expiryOf } from '../simulation/swarm/ca/authority';
@@ -21,7 +21,7 @@ import { uncheckedMessages } from './unchecked';
  */
 export function diagnose(swarm: Observation, counts?: (service: Service) => boolean): Diagnosis {
   const services = (swarm.services ?? [])
-    .filter((service) => !service.Spec.Labels?.[probeLabel] && (counts?.(service) ?? true))
+    .filter((service) => !isTemporary(service) && (counts?.(service) ?? true))
     .sort((a, b) => compareNatural(a.Spec.Name, b.Spec.Name));
   // Skip plugin services, because the engine's task list omits their tasks.
   const judged = swarm.tasks ? services.filter(({ Spec }) => !Spec.TaskTemplate.PluginSpec) : [];

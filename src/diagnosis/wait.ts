@@ -4,7 +4,7 @@ import type { Service, Task } from '../api';
 import { say } from '../formats/message';
 import type { Observation } from '../observation/observation';
 import { isRolledBack } from '../observation/observation';
-import { isLive } from '../observation/slots';
+import { hasSpec, isLive } from '../observation/slots';
 import type { ServiceProblem } from '../observation/swarm-problem';
 import { causeOf } from '../rules/codes';
 import { rolledBack } from '../rules/updates/rolled-back';
@@ -42,6 +42,8 @@ export interface WaitOptions {
   readonly gracePeriod?: number | undefined;
   /** The milliseconds, on the engine's clock, for which a task without a health check has to run. */
   readonly minUptime?: number;
+  /** The services whose specs have run for that long in a trial. */
+  readonly tried?: readonly string[] | undefined;
   /** If true, the wait continues until a rollback has completed. */
   readonly followsRollback?: boolean;
   /** If true, a paused update doesn't fail at once, but only after its tasks have shown whether it could be resumed. */
@@ -52,6 +54,8 @@ export interface WaitOptions {
   readonly awaitsOneShots?: boolean;
   /** The start of the deployment on the engine's clock, if the caller knows it. */
   readonly startedAt?: number | undefined;
+  /** The IDs of the services that were well right before it. */
+  readonly wereWell?: ReadonlySet<string> | undefined;
   readonly judge?: typeof stateOf;
 }
 
@@ -117,7 +121,8 @@ export class DeploymentWatch {
       // With a paused update the wait fails anyway, so nothing is worth waiting for.
       const mayWait = entry.state.kind === 'sick' && !entry.pause;
       const readyAt = mayWait ? findReadyTime(entry.service, services, byService, neighbours) : undefined;
-      return this.#failureOf(entry, now, readyAt) ?? [];
+      const own = byService.get(entry.service.ID) ?? [];
+      return this.#failureOf(entry, now, readyAt) ?? this.#repeatedCrash(entry, own, readyAt) ?? [];
     });
     const outcome =
       failures.length > 0 ? 'failed' : followed.every(({ state }) => state.kind === 'well') ? 'well' : undefined;
@@ -136,7 +141,8 @@ export class DeploymentWatch {
   }
 
   #follow(service: Service, tasks: readonly Task[], swarm: Observation): WatchedService {
-    const { judge = stateOf, minUptime, followsPause, awaitsOneShots } = this.options;
+    const { judge = stateOf, tried, followsPause, awaitsOneShots } = this.options;
+    const minUptime = tried?.includes(service.Spec.Name) ? 0 : this.options.minUptime;
     let state = judge(service, tasks, swarm, minUptime);
     const paused = state.problems.find(({ code }) => code === updatePaused.code);
     const pause = this.#counts(service) ? paused : undefined;
@@ -174,6 +180,22 @@ export class DeploymentWatch {
     // A starting or running task may still succeed, unless another task has failed since the deadline.
     if ((state.retriesSince ?? now) < deadline) return undefined;
     return { ...entry, problem, grace: isCrash(cause) ? (shared ?? gracePeriods.other) : undefined };
+  }
+
+  /** The second crash decides if the service was well before, and nothing that it may need was starting by then. */
+  #repeatedCrash(entry: WatchedService, tasks: readonly Task[], readyAt = 0): Failure | undefined {
+    const { service, state } = entry;
+    const { wereWell, gracePeriod } = this.options;
+    const [problem] = state.problems;
+    if (!problem || !isCrash(problem) || gracePeriod !== undefined || !wereWell?.has(service.ID)) return undefined;
+
+    const crashed = tasks.filter((task) => task.Status.State === 'failed' && hasSpec(task, service.Spec.TaskTemplate));
+    const isAgain = [...Map.groupBy(crashed, ({ Slot, NodeID }) => Slot ?? NodeID).values()].some(
+      (own) =>
+        own.filter(({ CreatedAt }) => Date.parse(CreatedAt) >= Math.max(readyAt, this.options.startedAt ?? 0)).length >=
+        2,
+    );
+    return isAgain ? { ...entry, problem: entry.pause ?? problem } : undefined;
   }
 
   /**

@@ -25,7 +25,8 @@ const listTimeout = 5_000;
 
 export const waitClock = { now: () => performance.now(), sleep: (milliseconds: number) => sleep(milliseconds) };
 
-interface WaitOptions extends Omit<WaitSettings, 'clock' | 'progress' | 'hint' | 'crash' | 'host' | 'siteWatch'> {
+interface WaitOptions
+  extends Omit<WaitSettings, 'clock' | 'progress' | 'hint' | 'crash' | 'alarm' | 'host' | 'siteWatch'> {
   /** With `brief`, a log gets only crashes, and a line now and then. */
   readonly progressDetail: 'all' | 'brief' | 'none';
 }
@@ -65,11 +66,14 @@ export async function waitWithProgress(
     for (const fact of evidence) print(`         ${oneLine(english(fact))}`);
   };
 
+  const alarm = (text: Message) =>
+    print(`${seconds().padStart(5)}  ${paletteOf(process.stderr).bad('✗')} ${oneLine(english(text))}`);
+
   useShellLibrary();
   remember(settings.before?.services);
   remember(await withTimeout(listTimeout, () => client.services.list()).catch(() => undefined));
 
-  const dialogs = { progress, crash, ...(progressDetail === 'all' && { hint }) };
+  const dialogs = { progress, crash, alarm, ...(progressDetail === 'all' && { hint }) };
   const judged = await awaitStack(client, stack, { ...settings, ...dialogs, clock: waitClock, host: nodeTimers, urls });
   return toShown(judged, isPassedOn(values));
 }

@@ -233,6 +233,7 @@ import { programSettings } from './unchecked/program-settings';
 import { imitatedPrograms } from './unchecked/programs';
 import { removedSettings } from './unchecked/removed-settings';
 import { restsOnExample } from './unchecked/stand-in';
+import { trialLeftover } from './unchecked/trial-leftover';
 import { uncheckedChange } from './unchecked/unchecked-change';
 import { incompleteCopy } from './unchecked/uncopied';
 import { whatIfFailed } from './unchecked/what-if-failed';
@@ -244,6 +245,7 @@ import { rolledBack } from './updates/rolled-back';
 import { secondCopy } from './updates/second-copy';
 import { serviceStops } from './updates/service-stops';
 import { staleProxy } from './updates/stale-proxy';
+import { trialFailed } from './updates/trial-failed';
 import { updateDeadlock } from './updates/update-deadlock';
 import { updateOutage } from './updates/update-outage';
 import { updatePaused } from './updates/update-paused';
@@ -483,6 +485,7 @@ export const families = {
     updatePaused,
     updateStuck,
     rolledBack,
+    trialFailed,
     oldTask,
     revertedChange,
     olderCommit,
@@ -560,6 +563,7 @@ export const families = {
     unreadContents,
     valuesHidden,
     probeLeftovers,
+    trialLeftover,
     probeFailed,
     whatIfFailed,
   ],

@@ -33,8 +33,8 @@ export interface ApplyOptions {
   readonly steps?: readonly Step[];
   readonly signal?: AbortSignal;
   readonly onStep?: ((step: Step) => void) | undefined;
-  /** Runs before each step. If it returns false, neither that step nor a later one is sent. */
-  readonly mayProceed?: (step: Step) => Promise<boolean>;
+  /** Runs before each step. If it returns false, neither that step nor a later one is sent. `complete` fills in the new IDs. */
+  readonly mayProceed?: (step: Step, complete: (step: Step) => Step) => Promise<boolean>;
   /** Calls `send`, and calls it again after an error that is worth it. */
   readonly retry?: <Result>(send: () => Promise<Result>) => Promise<Result>;
   readonly afterStep?: (step: SentStep) => void;
@@ -81,16 +81,19 @@ export async function sendSteps<T>(
   const ids = new Map<string, string>();
   const positions = new Map(change.steps.map((step, index) => [step, index]));
   const { steps = change.steps } = options;
+  const complete = (step: Step): Step => ({
+    ...step,
+    request: { ...step.request, body: withIDs(step.request.body, ids) },
+  });
 
   for (const step of steps) {
     if (conflicts.length > 0 || options.signal?.aborted) break;
-    if ((await options.mayProceed?.(step)) === false || options.signal?.aborted) break;
+    if ((await options.mayProceed?.(step, complete)) === false || options.signal?.aborted) break;
 
-    const request = { ...step.request, body: withIDs(step.request.body, ids) };
     const stopsTasks = sent.some(({ kind }) => kind === 'services');
     try {
       options.onStep?.(step);
-      const send = () => sendStep(client, { ...step, request }, stopsTasks ? options.pause : undefined);
+      const send = () => sendStep(client, complete(step), stopsTasks ? options.pause : undefined);
       const outcome = await (options.retry?.(send) ?? send());
       if ('now' in outcome) conflicts.push(outcome);
       else {

@@ -11,6 +11,10 @@ import { newRunName, probeImage } from './temporary';
 
 export interface Tool<Result> {
   readonly command: readonly string[];
+  /** The tool reads this text, and its input stays open. */
+  readonly input?: string;
+  /** Matches the line after which the output no longer matters. */
+  readonly lastLine?: RegExp;
   /** Returns undefined for an output that isn't this tool's answer. */
   readonly read: (text: string, status: number) => Result | undefined;
 }
@@ -37,19 +41,15 @@ export async function runTool<Result>(
   { inside, beside }: Tools<Result>,
   { image = probeImage, signal }: RunOptions = {},
 ): Promise<Result> {
-  const run = (id: string, { command }: Tool<Result>) =>
-    withTimeout(timeouts.tool, (stop) => execute(engine, id, command, stop), signal);
-
   for (const tool of inside) {
-    const { text, status } = await run(container, tool);
-    const result = notRun.includes(status) ? undefined : tool.read(text, status);
+    const result = await tryTool(engine, container, tool, { signal });
     if (result !== undefined) return result;
   }
 
   const name = newRunName();
   try {
     await withTimeout(timeouts.start, (stop) => startBeside(engine, container, name, image, stop), signal);
-    const { text, status } = await run(name, beside);
+    const { text, status } = await withTimeout(timeouts.tool, (stop) => execute(engine, name, beside, stop), signal);
     const result = beside.read(text, status);
     if (result === undefined) throw new Error(`${beside.command[0]} gave no answer: ${text || `status ${status}`}`);
     return result;
@@ -58,8 +58,21 @@ export async function runTool<Result>(
   }
 }
 
-async function execute({ execs }: EngineClient, container: string, Cmd: readonly string[], signal: AbortSignal) {
-  const { Id } = await execs.create(container, { Cmd, AttachStdout: true, AttachStderr: true });
+/** Returns undefined if the container lacks the tool. Throws if the engine refuses. */
+export async function tryTool<Result>(
+  engine: EngineClient,
+  container: string,
+  tool: Tool<Result>,
+  { timeout = timeouts.tool, signal }: Pick<RunOptions, 'signal'> & { readonly timeout?: number } = {},
+): Promise<Result | undefined> {
+  const { text, status } = await withTimeout(timeout, (stop) => execute(engine, container, tool, stop), signal);
+  return notRun.includes(status) ? undefined : tool.read(text, status);
+}
+
+async function execute({ execs }: EngineClient, container: string, tool: Tool<unknown>, signal: AbortSignal) {
+  const { command: Cmd, input, lastLine } = tool;
+  const streams = { AttachStdin: input !== undefined, AttachStdout: true, AttachStderr: true };
+  const { Id } = await execs.create(container, { Cmd, ...streams });
   signal.throwIfAborted();
 
   const connection = await execs.start(Id, { signal });
@@ -67,7 +80,11 @@ async function execute({ execs }: EngineClient, container: string, Cmd: readonly
   signal.addEventListener('abort', close);
   let text = '';
   try {
-    for await (const line of logLines(takeStart(connection.output))) text += `${line.text}\n`;
+    if (input !== undefined) connection.write(input);
+    for await (const line of logLines(takeStart(connection.output))) {
+      text += `${line.text}\n`;
+      if (lastLine?.test(line.text)) break;
+    }
   } finally {
     signal.removeEventListener('abort', close);
     close();

@@ -11,7 +11,7 @@ import { isRunning, runsNow, stateSince, tasksByService } from '../../observatio
 import { forEachConcurrently } from '../../observation/requests';
 import { shortList } from '../../observation/swarm-problem';
 import type { Tools } from './inside';
-import { runTool } from './inside';
+import { runTool, tryTool } from './inside';
 import type { RunOptions } from './temporary';
 
 export interface ServerSearch {
@@ -49,6 +49,15 @@ export async function findListeners(client: EngineClient, search: ServerSearch, 
     if (found) listeners.set(ServiceID, found);
   });
   return { listeners, unseen: reader.unseen };
+}
+
+/** Returns undefined if the container has no tool for that. It starts no other container. */
+export async function listSockets(engine: EngineClient, container: string): Promise<Listener[] | undefined> {
+  for (const tool of tools.inside) {
+    const found = await tryTool(engine, container, tool);
+    if (found) return found;
+  }
+  return undefined;
 }
 
 export const announceSearch = ({ servers }: ServerSearch): Message[] =>

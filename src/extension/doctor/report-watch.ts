@@ -2,6 +2,7 @@
 import type { Observation, SwarmProblem } from '../../diagnosis';
 import { probeLabel } from '../../observation/probed';
 import { hostnameOf } from '../../observation/swarm-problem';
+import { isTemporary } from '../../observation/temporary';
 import type { ClusterModel } from '../../views/model/cluster-model';
 import { observationOf } from '../../views/model/health';
 import { t } from '../../views/model/l10n';
@@ -20,7 +21,7 @@ function statesOf({ nodes = [], services = [], networks = [] }: Observation) {
     ),
     services: new Map(
       services
-        .filter(({ Spec }) => !Spec.Labels?.[probeLabel])
+        .filter((service) => !isTemporary(service))
         .map(({ ID, Spec, Version }) => [ID, { name: Spec.Name, state: Version.Index }]),
     ),
     networks: new Map(

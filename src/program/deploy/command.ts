@@ -2,8 +2,10 @@
 import os from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { deploy as deployStacks } from '../../deploy/deploy';
+import type { Ownership } from '../../deploy/ownership';
 import { rollBack } from '../../deploy/roll-back';
 import { defaultTimeout, statusOf } from '../../deploy/run';
+import { removeTrials } from '../../deploy/trial/trials';
 import type { RollbackTarget } from '../../deploy/way-back';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import type { SwarmSettings } from '../../stack/project/types';
@@ -94,6 +96,7 @@ function withRun(given: Values, { context, ...settings }: SwarmSettings, act: (r
     gracePeriod: parseDurationOption(values['grace-period'], '--grace-period'),
     urls: [...new Set(values.url)].map(parseSiteUrl),
     detaches: values.detach,
+    trial: values.trial,
     withRegistryAuth: values['with-registry-auth'],
   } as const;
   const options = { values, gate, settings: own, ignored: readIgnoredCodes(values.ignore) };
@@ -108,7 +111,7 @@ function withRun(given: Values, { context, ...settings }: SwarmSettings, act: (r
   );
 }
 
-/** The milliseconds in which an interrupted run tries to tell other runs that it has stopped sending. */
+/** The milliseconds in which an interrupted run removes its trials, and tells other runs that it has stopped sending. */
 const farewellTime = 2_000;
 
 async function runUntilSignal(run: Run, stop: AbortController, act: (run: Run) => Promise<number>): Promise<number> {
@@ -128,7 +131,8 @@ async function runUntilSignal(run: Run, stop: AbortController, act: (run: Run) =
   const open = owned.flatMap(({ record }) => (record ? describeOpen(run, record) : []));
   printError(`interrupted. ${open.join('\n') || 'No release is unfinished.'}`);
 
-  await Promise.race([Promise.all(owned.map((own) => own.note({}))), sleep(farewellTime)]);
+  const leave = (own: Ownership) => removeTrials(run.client, own.history.stack).finally(() => own.note({}));
+  await Promise.race([Promise.allSettled(owned.map(leave)), sleep(farewellTime)]);
   return process.exit(128 + os.constants.signals[end]);
 }
 

@@ -1,5 +1,6 @@
 // Prints how the releases of a run have ended.
 import { messageOf } from '../../api/errors';
+import { describeBill } from '../../deploy/bill';
 import type { Ending } from '../../deploy/run';
 import { hasPassed, statusOf } from '../../deploy/run';
 import { describeOutcome } from '../../deploy/words';
@@ -24,9 +25,11 @@ export function printEnding(run: Run, ending: Ending): void {
   const isRefused = outcome === 'refused';
   if (error && !replaced && !isRefused) printError(describeError(error));
 
-  const shown = replaced ? undefined : judged;
+  const bill = ending.bill ? describeBill(ending.bill) : [];
+  const requests = [...bill, ...(judged?.requests ?? [])];
+  const shown = replaced || !judged ? undefined : { ...judged, requests };
   if (shown && outcome === 'well')
-    printWell(run, verbose ? reportOfSwarm(shown) : reportOfWellStack(shown, record?.number));
+    printWell(run, verbose ? reportOfSwarm(shown) : reportOfWellStack(shown, record?.number), bill.map(english));
   else if (shown?.status === 1 && record && !verbose) printReport(run, reportOfFailedStack(shown));
   else if (shown && shown.status !== 0) printReport(run, reportOfSwarm(shown));
 
@@ -43,8 +46,8 @@ export function printEnding(run: Run, ending: Ending): void {
 }
 
 /** A piece of advice comes only once in a run. */
-function printWell(run: Run, report: Report): void {
-  const swarm = report.basis.swarm.filter((line) => !run.printed.has(line));
+function printWell(run: Run, report: Report, bill: readonly string[]): void {
+  const swarm = report.basis.swarm.filter((line) => bill.includes(line) || !run.printed.has(line));
   for (const line of swarm) run.printed.add(line);
   printReport(run, { ...report, basis: { ...report.basis, swarm } });
 }

@@ -6,6 +6,7 @@ import { english } from '../../formats/message';
 import { escapeCiCommands, formatJson, oneLine } from '../../formats/one-line';
 import { describeFields } from '../../stack/change/field-text';
 import type { ServiceChange } from '../../stack/compare/compare-stack';
+import { describeRequests } from '../../stack/releases/words';
 import { withoutPrivateValues } from '../../stack/snapshot/private-values';
 import { printHelp } from '../options/help';
 import { readCommandLine } from '../options/read';
@@ -43,7 +44,7 @@ const resultWords: Partial<Record<ListedRelease['result'], string>> = {
 };
 
 function toText(releases: readonly ListedRelease[]): string {
-  const lines = releases.flatMap(({ number, words, result, restores, isRunning, changes }) => {
+  const lines = releases.flatMap(({ number, words, result, restores, isRunning, changes, requests }) => {
     const marks = [
       resultWords[result] ?? result,
       restores !== undefined && `rollback to ${restores}`,
@@ -51,7 +52,8 @@ function toText(releases: readonly ListedRelease[]): string {
     ];
     const head = [`Release ${number}`, ...words, marks.filter(Boolean).join(', ')].filter(Boolean).join('  ');
     const details = changes?.flatMap(describeChange) ?? ['The release before it is no longer kept.'];
-    return [head, ...(details.length > 0 ? details : ['No service changes.']).map((line) => `  ${line}`)];
+    const cost = requests ? [english(describeRequests(requests))] : [];
+    return [head, ...[...(details.length > 0 ? details : ['No service changes.']), ...cost].map((line) => `  ${line}`)];
   });
   return escapeCiCommands(lines.map((line) => `${oneLine(line)}\n`).join(''));
 }

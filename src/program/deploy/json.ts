@@ -10,7 +10,8 @@ interface EndingData extends ReturnType<typeof describeEnding> {
   readonly rollback?: EndingData | undefined;
 }
 
-function describeEnding(run: Run, { stack, outcome, reason, record, plan, judged, replaced, isRollback }: Ending) {
+function describeEnding(run: Run, ending: Ending) {
+  const { stack, outcome, reason, record, plan, judged, bill, replaced, isRollback } = ending;
   const shownPlan = isRollback ? run.rollbackPlans.get(stack) : plan;
   return {
     stack,
@@ -18,6 +19,7 @@ function describeEnding(run: Run, { stack, outcome, reason, record, plan, judged
     reason: reason && english(reason),
     release: record?.number,
     restores: record?.restores,
+    requests: bill?.requests,
     problems: shownPlan ? planData(shownPlan).problems : [],
     findings: judged && !replaced ? swarmData(judged).findings : [],
   };

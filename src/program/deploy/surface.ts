@@ -6,8 +6,11 @@ import type { Rollback } from '../../deploy/rollback';
 import { isRollback } from '../../deploy/rollback';
 import type { Proposal, Question, RunEvent } from '../../deploy/run';
 import type { Surface } from '../../deploy/session';
+import { describeChoices } from '../../deploy/trial/choose';
 import { describeStep } from '../../deploy/writes/apply';
+import { withoutLogLines } from '../../diagnosis/log-lines';
 import { english } from '../../formats/message';
+import { stops } from '../../problems/judgement';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { ReleaseRecord } from '../../stack/releases/record';
 import { describeRecord } from '../../stack/releases/words';
@@ -16,6 +19,8 @@ import { readClusterForTrial } from '../../trials/connections/manager/read';
 import { SharedReading } from '../../trials/doctor/shared-reading';
 import type { JudgedPlan } from '../../trials/plan/plan';
 import { reportOfRelease } from '../../trials/report/of-release';
+import type { Report } from '../../trials/report/report';
+import { entriesOf, withEntries } from '../../trials/report/report';
 import { ask } from '../ask';
 import { readProjectSilences } from '../doctor-project';
 import { waitWithProgress } from '../doctor-wait';
@@ -33,6 +38,7 @@ export function makeSurface(run: Run, stackCount = 1): Surface {
 
   function show(event: RunEvent): void {
     if (event.kind === 'waiting') tell(english(event.reason));
+    if (event.kind === 'trial' && !values.quiet) tell(english(event.text));
     if (event.kind === 'planned') printPlans(run, event.proposals);
     if (event.kind === 'owned') run.owned.set(event.ownership.history.stack, event.ownership);
     if (event.kind === 'step' && values.verbose) tell(describeStep(event.step));
@@ -58,6 +64,8 @@ export function makeSurface(run: Run, stackCount = 1): Surface {
       run.judgements.push(...judged.judgements);
       return judged;
     },
+    hidePrivate: (judged, specs) =>
+      isPassedOn(values) ? withoutPrivateValues(withoutLogLines(judged), { swarm: {}, specs }) : judged,
     confirm: (question) => confirm(run, question),
     progress: (_, work) => work({ signal, tell: show }),
     report(ending) {
@@ -78,7 +86,18 @@ function printPlans(run: Run, proposals: readonly Proposal[]): void {
 
   const release = proposals[0]?.release;
   if (release && isRollback(release)) printReport(run, reportOfRollback(run, release, plans));
-  else printReport(run, reportOfRelease(plans, { basis: run.basis, isVerbose: run.values.verbose }));
+  else
+    printReport(
+      run,
+      withTrials(reportOfRelease(plans, { basis: run.basis, isVerbose: run.values.verbose }), proposals),
+    );
+}
+
+/** A release that the plan stops gets no trial. */
+function withTrials(report: Report, proposals: readonly Proposal[]): Report {
+  const isStopped = proposals.some(({ plan }) => plan?.judgements.some(stops));
+  const lines = isStopped ? [] : describeChoices(proposals.flatMap(({ trials = [] }) => trials)).map(english);
+  return { ...report, sections: withEntries([{ title: 'Trial', entries: entriesOf(lines) }, ...report.sections]) };
 }
 
 function reportOfRollback(run: Run, release: Rollback, plans: readonly JudgedPlan[]) {

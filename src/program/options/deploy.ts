@@ -28,6 +28,11 @@ export const deploy = {
       choices: ['pause', 'rollback'],
       text: 'What to do after a failure (default pause)',
     },
+    trial: {
+      group: 'wait',
+      takesBoolean: true,
+      text: 'Try a server beside its running tasks first (default true)',
+    },
     detach: { group: 'wait', short: 'd', takesBoolean: true, text: "Plan and send, but don't wait for the result" },
     ...shared.wait,
     quiet: { group: 'output', short: 'q', takesBoolean: true, text: 'Show no progress' },

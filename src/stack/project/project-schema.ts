@@ -72,6 +72,7 @@ const swarmSchema = documented(
       prune: optional(flag, 'Removes the services that the files no longer have, as the option --prune does.'),
       'with-registry-auth': optional(flag, 'Sends your registry login to the nodes, as the option of that name does.'),
       'resolve-image': optional(oneOf(['always', 'changed', 'never']), 'Says when to resolve image digests.'),
+      trial: optional(flag, 'With false, deploy tries no release beside the running one, as with --trial=false.'),
       'failure-action': optional(oneOf(['pause', 'rollback']), 'Says what deploy does after a failure.'),
     },
     new Map([...engineKeys].filter(([key]) => key !== 'context')),

@@ -52,6 +52,7 @@ export interface SwarmSettings {
   readonly prune?: boolean | undefined;
   readonly 'with-registry-auth'?: boolean | undefined;
   readonly 'resolve-image'?: 'always' | 'changed' | 'never' | undefined;
+  readonly trial?: boolean | undefined;
   readonly 'failure-action'?: 'pause' | 'rollback' | undefined;
 }
 

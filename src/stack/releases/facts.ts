@@ -1,9 +1,31 @@
 // The facts about a release that change after it is recorded. They are the labels of its config.
-import { failedInLabel, markLabel, resultLabel, verdictLabel, writtenLabel } from './labels';
+import { failedInLabel, markLabel, requestsLabel, resultLabel, verdictLabel, writtenLabel } from './labels';
 
 const amounts = ['partly', 'wholly'] as const;
 const verdicts = ['unseen', 'good', 'bad'] as const;
 const places = ['tasks', 'site', 'traffic'] as const;
+
+/** The requests of visitors, from a release's first write to its result. */
+export interface RequestCount {
+  readonly total: number;
+  readonly failed: number;
+  /** The time from the first failure to the last. */
+  readonly seconds: number;
+  /** False if the access log has a gap. */
+  readonly isComplete: boolean;
+}
+
+const encodeRequests = ({ total, failed, seconds, isComplete }: RequestCount): string =>
+  `${failed}${isComplete ? '' : '+'}/${total}/${seconds}s`;
+
+const storedRequests = /^(\d+)(\+?)\/(\d+)\/(\d+)s$/;
+
+function decodeRequests(label = ''): RequestCount | undefined {
+  const [isKnown, failed, gap, total, seconds] = storedRequests.exec(label) ?? [];
+  return isKnown
+    ? { total: Number(total), failed: Number(failed), seconds: Number(seconds), isComplete: !gap }
+    : undefined;
+}
 
 export interface ReleaseFacts {
   readonly written: (typeof amounts)[number];
@@ -17,6 +39,7 @@ export interface ReleaseFacts {
   readonly isReplaced?: boolean | undefined;
   /** Stands for the specs as the engine has stored them, once a run has read them. */
   readonly mark?: string | undefined;
+  readonly requests?: RequestCount | undefined;
 }
 
 /** The facts behind each summary. Records of 0.9.0 have only the summary, and took another tool's state as good. */
@@ -53,6 +76,7 @@ export const encodeFacts = (facts: ReleaseFacts, isBeingSent = false): Labels =>
   [verdictLabel]: facts.verdict,
   ...(facts.verdict === 'bad' && facts.failedIn && { [failedInLabel]: facts.failedIn }),
   ...(facts.mark && { [markLabel]: facts.mark }),
+  ...(facts.requests && { [requestsLabel]: encodeRequests(facts.requests) }),
 });
 
 /** Returns undefined if the labels have no known result. */
@@ -68,5 +92,6 @@ export function decodeFacts(labels: Labels): ReleaseFacts | undefined {
     verdict: verdicts.find((known) => known === labels[verdictLabel]) ?? summed.verdict,
     failedIn: places.find((known) => known === labels[failedInLabel]) ?? summed.failedIn,
     mark: labels[markLabel],
+    requests: decodeRequests(labels[requestsLabel]),
   };
 }

@@ -10,6 +10,7 @@ export const verdictLabel = 'swarmscope.release.verdict';
 export const failedInLabel = 'swarmscope.release.failed-in';
 export const ownerLabel = 'swarmscope.release.owner';
 export const markLabel = 'swarmscope.release.mark';
+export const requestsLabel = 'swarmscope.release.requests';
 export const beatLabel = 'swarmscope.release.beat';
 
 export const isReleaseRecord = ({ Spec }: { readonly Spec: ConfigSpec }): boolean =>

@@ -14,6 +14,17 @@ import { specsByName } from './state';
 /** For each service, the services that have to run, or to complete, before it is written. */
 export type Prerequisites = ReadonlyMap<string, readonly string[]>;
 
+/** Returns what `depends_on` lists, with full names. */
+export function listDependencies(config: ComposeConfig, stack: string, wanted: StackState): Prerequisites {
+  const specs = specsByName(wanted);
+  return new Map(
+    Object.entries(config.services).map(([key, { depends_on = [] }]) => [
+      scopedName(stack, key),
+      depends_on.map((other) => scopedName(stack, other)).filter((name) => specs.has(name)),
+    ]),
+  );
+}
+
 /**
  * A service waits for the jobs that its `depends_on` leads to, also through other services. Such a job waits for all
  * that its own leads to. In a circle, only the waits for jobs stay.
@@ -24,13 +35,7 @@ export function findPrerequisites(
   wanted: StackState,
   cluster: ClusterView,
 ): Prerequisites {
-  const specs = specsByName(wanted);
-  const dependencies = new Map(
-    Object.entries(config.services).map(([key, { depends_on = [] }]) => [
-      scopedName(stack, key),
-      depends_on.map((other) => scopedName(stack, other)).filter((name) => specs.has(name)),
-    ]),
-  );
+  const dependencies = listDependencies(config, stack, wanted);
   const jobs = new Set(wanted.filter((spec) => runsOnce(spec, toObservation(cluster))).map(({ Name }) => Name));
   const listed = new Set([...dependencies.values()].flat());
   if (jobs.isDisjointFrom(listed)) return new Map();

@@ -8,6 +8,7 @@ import { imageOf, withoutDigest } from '../change/specs';
 import type { ServiceChange } from '../compare/compare-stack';
 import { changedFields } from '../compare/compare-stack';
 import { emptyConfig } from '../compose/load';
+import type { RequestCount } from './facts';
 import type { ReleaseRecord } from './record';
 import type { StackState } from './state';
 import { listChangedServices, specsByName } from './state';
@@ -25,6 +26,18 @@ export function describeRecord(record: ReleaseRecord): Message {
   return isFound
     ? say('release {0} (made by another tool, {1})', number, details)
     : say('release {0} ({1})', number, details);
+}
+
+export function describeRequests({ total, failed, seconds, isComplete }: RequestCount): Message {
+  if (failed === 0)
+    return isComplete
+      ? say('Visitors: no request failed, out of {0}.', total)
+      : say('Visitors: no failure in the part that the log has, out of {0}.', total);
+
+  const count = isComplete ? String(failed) : `${failed}+`;
+  return count === '1'
+    ? say('Visitors: 1 request failed, out of {0}.', total)
+    : say('Visitors: {0} requests failed in {1} s, out of {2}.', count, seconds, total);
 }
 
 export const withoutPin = (spec: ServiceSpec): ServiceSpec =>

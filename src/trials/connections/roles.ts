@@ -24,10 +24,10 @@ export const labelsOf = ({ Spec }: Service): Labels => ({ ...Spec.TaskTemplate.C
 
 export const declaresRoutes = (labels: Labels = {}): boolean => Object.keys(labels).some(isRouteLabel);
 
-export const hasMisplacedLabels = ({ Spec }: Service): boolean =>
+export const hasMisplacedLabels = ({ Spec }: Pick<Service, 'Spec'>): boolean =>
   declaresRoutes(Spec.TaskTemplate.ContainerSpec?.Labels);
 
-export const hasRouteLabels = (service: Service): boolean =>
+export const hasRouteLabels = (service: Pick<Service, 'Spec'>): boolean =>
   declaresRoutes(service.Spec.Labels) || hasMisplacedLabels(service);
 
 export const isTunnel = (service: Service): boolean => softwareOf(service).role === 'tunnel';

@@ -15,7 +15,8 @@ import type { Site } from '../../rules/routes/site-failed';
 import { findFailingSites, isFailingSite, siteFailed } from '../../rules/routes/site-failed';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { TriedConnection } from '../connections/connection';
-import { connectionKey } from '../connections/connection';
+import { noTask } from '../../rules/connections/no-task';
+import { connectionKey, isRoute } from '../connections/connection';
 import type { Deployment } from '../connections/logs/repeats';
 import { inStack } from '../connections/try-all';
 import { uncheckedConnections } from './broken';
@@ -29,6 +30,8 @@ import { withTriedRepairs } from './try-repairs';
 export interface Look extends Examination {
   /** True if a server may still be starting, so that a later look may decide otherwise. */
   readonly isSettling?: boolean | undefined;
+  /** The problems of routes that no waiting ends. */
+  readonly outages?: readonly SwarmProblem[];
   /** The proxies of the stack's routes that surely write no access log. */
   readonly unloggedProxies?: readonly string[];
 }
@@ -57,7 +60,7 @@ export async function examineStack(
       stack,
       host,
       readLogs,
-      deployment: { startedAt, firstSeen, sitesAnswer },
+      deployment: { startedAt, firstWrite: start, firstSeen, sitesAnswer },
     });
 
     const { problems, examined, lacksConnections, requests } = reportOf(cluster, stack, connections);
@@ -65,7 +68,10 @@ export async function examineStack(
 
     const isDoubted = (one: TriedConnection) =>
       one.result === 'not checked' && connections.doubted?.includes(connectionKey(one));
+    const isBrokenRoute = (one: TriedConnection) =>
+      isRoute(one) && one.code !== noTask.code && !connections.recovering?.includes(connectionKey(one));
     return {
+      outages: problems.filter((problem) => problem.connections?.some(isBrokenRoute)),
       problems: await withTriedRepairs({
         problems: [...problems, ...explainFailingSites(sites, connections.tried, cluster)],
         cluster,

@@ -5,7 +5,7 @@ import type { Observation } from '../../diagnosis';
 import { shownText } from '../../formats/credentials';
 import { say } from '../../formats/message';
 import type { ReadLogs, TaskLog } from '../../observation/logs';
-import { probeLabel } from '../../observation/probed';
+import { isTemporary } from '../../observation/temporary';
 import type { ExaminedSwarm } from '../../rules/in-swarm';
 import type { TriedConnection } from '../connections/connection';
 import { withLogEvidence } from '../connections/logs/evidence';
@@ -52,7 +52,7 @@ export async function connectionsIn({ readLogs, deployment, ...options }: Examin
     if (!readLogs || now === undefined) return { tried: all.filter(concerns) };
 
     const searched = services.filter(
-      (service) => inStack(options.stack)(service) && !isStandIn(service) && !service.Spec.Labels?.[probeLabel],
+      (service) => inStack(options.stack)(service) && !isStandIn(service) && !isTemporary(service),
     );
     const { read, logs } = keepLatestLogs(readLogs);
     const evidence = await withLogEvidence(all, swarm, read, {

@@ -8,9 +8,9 @@ import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { orInEditor, say } from '../../formats/message';
 import { byID, stackOf } from '../../observation/observation';
-import { probeLabel } from '../../observation/probed';
 import type { Unchecked } from '../../observation/swarm-problem';
 import { shortList, standingLimit, theSwarm, verbatim } from '../../observation/swarm-problem';
+import { isTemporary } from '../../observation/temporary';
 import { byLevel } from '../../problems/level';
 import type { Problem } from '../../problems/problem';
 import { codesOf } from '../../problems/problem';
@@ -110,7 +110,7 @@ const powerLoss = orInEditor(
 export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Connections = { tried: [] }): Examination {
   const { tried, failure, quotes, visits = [] } = connections;
   const { nodes, networks, tasks } = swarm;
-  const services = swarm.services?.filter(stackServiceFilter(stack) ?? (({ Spec }) => !Spec.Labels?.[probeLabel]));
+  const services = swarm.services?.filter(stackServiceFilter(stack) ?? ((service) => !isTemporary(service)));
   if (stack !== undefined && services?.length === 0) {
     const stacks = shortList(swarm.services!.flatMap((service) => stackOf(service) ?? []).sort(), 20);
     throw new Error(`the swarm has no stack ${stack}${stacks && `. It has ${stacks}`}`);

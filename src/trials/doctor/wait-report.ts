@@ -32,7 +32,7 @@ export interface WaitResult {
   readonly guess: Message | undefined;
 }
 
-const durationOf = (milliseconds: number): string => formatDuration(Math.round(milliseconds / 1_000) * 1e9);
+export const durationOf = (milliseconds: number): string => formatDuration(Math.round(milliseconds / 1_000) * 1e9);
 const namesOf = (services: readonly WatchedService[]): string =>
   shortList(
     services.map(({ service }) => service.Spec.Name),

@@ -33,7 +33,9 @@ import type { Examination } from './report';
 import type { SharedReading } from './shared-reading';
 import type { SiteWatch } from './sites';
 import { areSitesSettled, hasStopped } from './sites';
+import type { Traffic } from './traffic';
 import { withTriedRepairs } from './try-repairs';
+import { VisitorWatch } from './visitor-watch';
 import type { WaitResult } from './wait-report';
 import { oneShotHint, reportOfWait } from './wait-report';
 
@@ -62,6 +64,12 @@ export interface StackWaitOptions extends WaitLimits {
   readonly hint?: (text: Message) => void;
   /** Receives each service's first crash as soon as it is seen, with the line of its log. */
   readonly crash?: (problem: SwarmProblem) => void;
+  /** Receives one message when visitors begin to fail. */
+  readonly alarm?: (text: Message) => void;
+  /** With this and `before`, the wait watches the access logs, and ends as soon as they show a failure for sure. */
+  readonly traffic?: Traffic | undefined;
+  /** The services whose specs have run for `minUptime` in a trial. */
+  readonly tried?: readonly string[] | undefined;
   /** With timers for a copy, the wait examines a steady stack, and tries the fixes that it suggests. */
   readonly host?: HostTimers;
   readonly excuses?: Excuse;
@@ -82,10 +90,10 @@ export interface StackWaitOptions extends WaitLimits {
 /** The pause between polls, and the timeouts of a poll, of the first contact and of the final read, in milliseconds. */
 const times = { pause: 1_000, look: 15_000, contact: 5_000, explanation: 12_000 };
 /**
- * In milliseconds: the timeout for a crash's log, the pause before a stack with a starting server is examined again, and
- * that before the other stacks' tasks are read again.
+ * In milliseconds: the timeout for a crash's log, the pause before a stack with a starting server is examined again,
+ * also if its visitors are watched, and that before the other stacks' tasks are read again.
  */
-const delays = { log: 3_000, settling: 10_000, neighbours: 5_000 };
+const delays = { log: 3_000, settling: 10_000, visitors: 4_000, neighbours: 5_000 };
 /** The number of services whose logs the report reads. */
 const maxExplained = 20;
 
@@ -103,6 +111,9 @@ export async function waitForStack(
     progress,
     hint,
     crash,
+    alarm,
+    traffic,
+    tried,
     host,
     excuses,
     before,
@@ -119,12 +130,16 @@ export async function waitForStack(
     siteWatch?.sites.some(hasStopped) || (isVisited(service) && state.running <= state.looping);
   const watch = new DeploymentWatch({
     awaitsOneShots: true,
-    followsPause: true,
+    // A deployment fails with Docker's pause anyway, and a rollback may be waiting.
+    followsPause: !before,
     minUptime,
+    tried,
     gracePeriod,
     isSiteDown,
     startedAt: before?.now,
+    wereWell: before && listWell(before),
   });
+  const visitors = before && traffic && !only ? new VisitorWatch(client, traffic, before.now, alarm) : undefined;
   const firstSeen = new Map<string, number>();
   const faults = new KnownFaults(excuses, before);
   let guess: Message | undefined;
@@ -192,16 +207,27 @@ export async function waitForStack(
     }
 
     look = undefined;
-    if (host && verdict?.outcome === 'well' && problem === undefined) {
+    const isOpen = verdict && !verdict.outcome && problem === undefined;
+    const areVisitorsFailing = isOpen && (await visitors?.seesFailures(swarm.now));
+    if (host && verdict && areVisitorsFailing && verdict.services.every(hasRunningTasks)) {
+      await siteWatch?.stop();
+      const early = await examine(host);
+      siteWatch?.resume();
+      if (await showsOutage(early, excuses)) {
+        look = early;
+        verdict = { ...verdict, outcome: 'failed' };
+      }
+    } else if (host && verdict?.outcome === 'well' && problem === undefined) {
       // The examination keeps this thread busy, so an open request would run out of time although its site answers.
       await siteWatch?.stop();
       progress?.(say('Examining the connections, the data and the logs'));
       look = await examine(host);
       siteWatch?.resume();
 
-      if (look.isSettling && elapsed() + delays.settling < timeout) {
+      const isDecided = !look.isSettling || (visitors && (await showsOutage(look, excuses)));
+      if (!isDecided && elapsed() + delays.settling < timeout) {
         verdict = { ...verdict, outcome: undefined };
-        await clock.sleep(delays.settling);
+        await clock.sleep(visitors ? delays.visitors : delays.settling);
       }
     }
     if (verdict && (verdict.outcome || elapsed() >= timeout)) break;
@@ -229,6 +255,21 @@ export async function waitForStack(
   const problems = await withTriedRepairs({ problems: report.problems, cluster: whole ?? {}, host });
   if (problem === undefined) look ??= await examine(host);
   return completeWait({ ...report, problems }, sites, look);
+}
+
+export const hasRunningTasks = ({ state }: WatchedService): boolean =>
+  state.kind === 'well' || state.isVerifying === true || state.isMonitored === true;
+
+function listWell(swarm: Observation): Set<string> {
+  const isWell = (service: Service) =>
+    stateOf(service, tasksByService(swarm).get(service.ID) ?? [], swarm).kind === 'well';
+  return new Set(swarm.services?.filter(isWell).map(({ ID }) => ID));
+}
+
+/** True if a site fails for a cause that no waiting ends, and that the user hasn't accepted. */
+async function showsOutage({ outages = [] }: Look, excuses: Excuse | undefined): Promise<boolean> {
+  for (const problem of outages) if (!(await excuses?.(problem))) return true;
+  return false;
 }
 
 /** True if the engine is only slow or lacks a leader, so that even the first contact is worth the whole timeout. */

@@ -5,10 +5,12 @@ import type { DeployRequest, FileProposal, PlanFacts } from '../../../deploy/dep
 import { deploy, preview } from '../../../deploy/deploy';
 import type { Ending } from '../../../deploy/run';
 import { hasPassed, toRunSettings } from '../../../deploy/run';
+import { describeChoices } from '../../../deploy/trial/choose';
 import type { RegistryAnswers } from '../../../stack/change/registry';
 import { imagesOf } from '../../../stack/change/registry';
 import { scopedName } from '../../../stack/convert/namespace';
 import { deploymentChanges } from '../../../trials/run/prepared/changes';
+import { editorText } from '../../../views/model/editor-text';
 import { t } from '../../../views/model/l10n';
 import type { App } from '../../app';
 import type { CopyOptions } from '../../commands/forecast-change';
@@ -76,7 +78,7 @@ function makeDialog(app: App, deployment: Deployment, agreed: FileProposal | und
     button: t('Deploy'),
     agreed,
     again: (shown) => deployForUser(app, deployment, shown?.registry, shown),
-    describe({ release: { history, loaded: versioned, versions } }, { steps }) {
+    describe({ release: { history, loaded: versioned, versions }, trials = [] }, { steps }) {
       const newest = history.records.at(-1);
       const isHalfWay = newest?.written === 'partly';
       return {
@@ -85,6 +87,7 @@ function makeDialog(app: App, deployment: Deployment, agreed: FileProposal | und
           t('Files: {0}', files.map(shownPath).join(', ')),
           ...(usesVariables(loaded) ? [variables.title] : []),
           ...describeSettings(settings),
+          ...describeChoices(trials).map((line) => editorText(line)),
         ],
         ...(isHalfWay && { warning: t('Release {0} of {1} has stopped half way.', newest.number, stack) }),
       };

@@ -1,6 +1,7 @@
 // Says how a deployment or a rollback on a real swarm has ended.
 import * as vscode from 'vscode';
 import { messageOf } from '../../../api/errors';
+import { describeBill } from '../../../deploy/bill';
 import { listRecords } from '../../../deploy/ownership';
 import type { Ending } from '../../../deploy/run';
 import { hasPassed } from '../../../deploy/run';
@@ -55,6 +56,7 @@ export function describeEnding(app: App, ending: Ending): string {
     reason && !isExplained && editorText(reason),
     error && !isExplained ? shownText(messageOf(error)) : outcome === 'unchecked' && describeUnchecked(ending),
     applied && !isComplete(applied) && stoppedText(app, applied),
+    ...(ending.bill ? describeBill(ending.bill) : []).map((line) => editorText(line)),
     rollback && describeEnding(app, rollback),
   ];
   return sentences.flatMap((text) => (text ? endSentence(text) : [])).join(' ');

@@ -160,6 +160,8 @@ export class EditorSurface implements Surface {
   #tell(event: RunEvent): void {
     const { log, model } = this.app;
     if (event.kind === 'waiting') this.show({ message: editorText(event.reason) });
+    if (event.kind === 'trial') log.info(editorText(event.text));
+    if (event.kind === 'trial') this.show({ message: editorText(event.text) });
     if (event.kind === 'step') log.info(describeStep(event.step));
     if (event.kind === 'step') this.show({ message: describeStep(event.step) });
     if (event.kind === 'owned' || event.kind === 'sent') this.report();

@@ -27,6 +27,7 @@ import type { TimedRequest } from './route-requests';
 import { createRouteFinder, findProxy, readRequests } from './route-requests';
 import {
   areEnough,
+  clearTime,
   describeCrossing,
   findFailingShare,
   hasFailed,
@@ -236,11 +237,16 @@ const isNoSuccess = ({ status }: TimedRequest): boolean => status >= 300;
 /** A request that its visitor gave up shows nothing about the way to the server. */
 const findLastAnswer = ({ requests }: RouteAnswers) => requests.findLast(({ status }) => status !== abandoned);
 
-/** Returns the share of good answers since the route began to fail, or else since its last change, and that before. */
+/**
+ * Returns the share of good answers since the route began to fail, or else since its last change, and that before.
+ * No request of a deployment counts as before, from `deployedAt` on.
+ */
 export function describeRoute(
   { site, since, requests, all, counted, rollout, doubt }: RouteAnswers,
   { failing, pages = [] }: Pick<RouteVerdict, 'failing' | 'pages'> = {},
+  deployedAt = Number.POSITIVE_INFINITY,
 ): Message[] {
+  const beforeDeployment = (some: readonly TimedRequest[]) => some.filter(({ time }) => time < deployedAt);
   const outage = listOutage(all);
   const [first] = failing ?? (areEnough(outage.filter(hasFailed)) && requests.length > 0 ? outage : []);
   const refused = new Set(listFailures(pages));
@@ -250,14 +256,14 @@ export function describeRoute(
     const isLost = (request: TimedRequest) => isUnreached(request) || request.status === abandoned;
     const earlier = visits.filter(({ time }) => time < rollout.start);
     const own = visits.slice(earlier.length).filter((one) => isLost(one) || rollout.authorOf(one) === 'new');
-    return own.length > 0 ? [describeVisits(site, own, earlier)] : [];
+    return own.length > 0 ? [describeVisits(site, own, beforeDeployment(earlier))] : [];
   }
 
   const start = counted.findIndex((request) => (first ? request.time >= first.time : request.time > since));
   if ((doubt && !failing) || start < 0) return [];
 
   const at = first && counted.includes(first) ? counted.indexOf(first) : start;
-  return [describeVisits(site, visits.slice(at), visits.slice(0, at))];
+  return [describeVisits(site, visits.slice(at), beforeDeployment(visits.slice(0, at)))];
 }
 
 /** In milliseconds: a wait goes on for a page that is usually asked for at least so often. */
@@ -320,16 +326,16 @@ export function judgeAnswers(
   const outage = listOutage(requests);
   const failures = outage.filter(hasFailed);
   const last = failures.at(-1);
-  const isEarly = (failure: TimedRequest | undefined) =>
-    failure !== undefined && (isUnreached(failure) ? failure.time - since : age) < rolloutTime;
-  const pages = answers.pages.filter((page) => page.isSure && !isEarly(page.failures.at(-1)));
+  const isEarly = (run: readonly TimedRequest[], end = run.at(-1)) =>
+    end !== undefined && (isUnreached(end) ? end.time - since : age) < rolloutTime && !isClear(run, answers);
+  const pages = answers.pages.filter((page) => page.isSure && !isEarly(page.failures));
   const ofPages = new Set(listFailures(pages));
 
   // The last requests may all be for pages that have long failed beside good ones.
   const failedBesideOthers = ofPages.size >= 2 * failures.length;
   const isOnlyPages =
     failures.every((one) => ofPages.has(one)) && (failedBesideOthers || !isWhollyDown(all, logged.swarm.now));
-  if (!isEarly(last) && areEnough(failures) && !isOnlyPages) {
+  if (!isEarly(failures) && areEnough(failures) && !isOnlyPages) {
     const cause = describeShare(proxy, outage);
     return { ...describeFailure(cause, failures, route, answers, logged), failing: listOutage(all) };
   }
@@ -377,6 +383,16 @@ export function judgeAnswers(
     countAnswers(doubtful),
   );
   return { outcome: notChecked(reason), isSettling: age < startTime };
+}
+
+/** True if new tasks have answered with errors for long, on a route that worked, and nothing else on it has just started. */
+function isClear(failures: readonly TimedRequest[], { rollout, all }: RouteAnswers): boolean {
+  if (!rollout || !all.some(({ time, status }) => time < rollout.start && status < 400)) return false;
+
+  const own = failures.filter(
+    (one) => one.time > rollout.ready + rolloutTime && !isUnreached(one) && rollout.authorOf(one) === 'new',
+  );
+  return own.length >= minFailures && (own.at(-1)?.time ?? 0) - (own[0]?.time ?? 0) >= clearTime;
 }
 
 function describeLoss(

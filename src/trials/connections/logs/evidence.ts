@@ -37,6 +37,8 @@ export interface LogEvidence {
   readonly outages: ReadonlyMap<string, Outage>;
   /** True if errors concern a server that may still be starting. A later look decides. */
   readonly isSettling: boolean;
+  /** The keys of the connections whose servers may only be starting. */
+  readonly recovering: readonly string[];
   readonly unread: readonly Unchecked[];
   /** The keys of the connections whose logs may show a failure, even if that isn't sure yet. */
   readonly doubted: readonly string[];
@@ -148,6 +150,7 @@ export async function withLogEvidence(
     deployment && !verdict ? (describeUnseen(answers, swarm.now) ?? []) : [],
   );
   const news = [...undecided, ...describeDoubts([...routes.values()]), ...unseen.map(({ line }) => line)];
+  const recovering = tried.filter(({ result }, at) => verdicts[at]?.isSettling && result !== 'fails');
 
   return {
     errors,
@@ -155,11 +158,9 @@ export async function withLogEvidence(
     tried: corrected,
     quotes,
     outages,
-    visits: describeRoutes([...routes.values()]),
-    isSettling:
-      undecided.length > 0 ||
-      unseen.some(({ isSettling }) => isSettling) ||
-      verdicts.some((verdict, index) => verdict?.isSettling && tried[index]?.result !== 'fails'),
+    visits: describeRoutes([...routes.values()], deployment),
+    isSettling: undecided.length > 0 || unseen.some(({ isSettling }) => isSettling) || recovering.length > 0,
+    recovering: recovering.map(connectionKey),
     unread: [...news.map(markAsNews), ...describeUnread(names, logged), ...unread],
     doubted: tried.flatMap((one, at) => (verdicts[at]?.isSettling === undefined ? [] : connectionKey(one))),
   };
@@ -205,11 +206,11 @@ function listServed(
 }
 
 /** Returns one statement for each route, also if it has several servers. */
-function describeRoutes(routes: readonly JudgedRoute[]): Message[] {
+function describeRoutes(routes: readonly JudgedRoute[], deployment: Deployment | undefined): Message[] {
   const failsNow = ({ verdict }: JudgedRoute) => Number(verdict?.failing !== undefined);
   const statements = routes
     .toSorted((a, b) => failsNow(b) - failsNow(a))
-    .flatMap(({ answers, verdict }) => describeRoute(answers, verdict));
+    .flatMap(({ answers, verdict }) => describeRoute(answers, verdict, deployment?.firstWrite));
   return [...new Map(statements.map((statement) => [english(statement), statement])).values()];
 }
 

@@ -32,6 +32,8 @@ const sameMoment = 50;
 export interface Deployment {
   /** In milliseconds since 1970. Absent if the last deployment was long ago. */
   readonly startedAt: number | undefined;
+  /** The same time, if it is known and no guess. */
+  readonly firstWrite?: number | undefined;
   /** The time of each error's first line, by its task and its pattern. Each look adds to it. */
   readonly firstSeen: Map<string, number>;
   /** True if the wait asks sites, and all of them answer well. */

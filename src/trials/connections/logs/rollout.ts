@@ -9,6 +9,8 @@ export interface Rollout {
   /** The start of the update, and the time from which new tasks could answer, in milliseconds since 1970. */
   readonly start: number;
   readonly from: number;
+  /** The last start of the other services on the way. */
+  readonly ready: number;
   /** Says which tasks have answered a request. Only Traefik logs that, and not if it asks a virtual IP. */
   authorOf(request: TimedRequest): 'new' | 'old' | 'either';
 }
@@ -50,5 +52,5 @@ export function findRollout(
     if (namesTasks && ipaddr.isValid(server) && !present.has(server)) return 'old';
     return time > since ? 'new' : 'either';
   }
-  return { start: Math.max(ready, Math.min(...servers.map(startOf))), from, authorOf };
+  return { start: Math.max(ready, Math.min(...servers.map(startOf))), from, ready, authorOf };
 }

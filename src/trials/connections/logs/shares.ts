@@ -14,6 +14,8 @@ import type { TimedRequest } from './route-requests';
 export const minFailures = 5;
 /** For so many milliseconds after a change, a proxy may still ask the old tasks, or new ones that don't listen yet. */
 export const rolloutTime = 30_000;
+/** A program that has started may answer with errors while it warms up, but not for so many milliseconds. */
+export const clearTime = 15_000;
 /** So many good answers in a row end an outage. */
 const recovery = 3;
 /** So many good answers in a row end a spell of failures. */

@@ -38,7 +38,7 @@ export function describeVisits(site: string, now: readonly Visit[], before: read
 export const isSite = ({ kind, url }: TriedConnection): boolean =>
   kind === 'route' || (kind === 'upstream' && url !== undefined);
 
-const hostRule = /\bHost\(\s*[`"]([\w.-]+)/;
+export const hostRule = /\bHost\(\s*[`"]([\w.-]+)/;
 
 /** Returns the name under which visitors know a route: its host and its path. */
 export function nameSite(route: TriedConnection, owner: Service | undefined): string {
