@@ -10,7 +10,7 @@ import { namesByID } from '../stack/compare/compare-stack';
 import { stackLabel } from '../stack/convert/namespace';
 import { runsOnce, toObservation } from '../stack/releases/lifetime';
 import { readRecords } from '../stack/releases/record';
-import { replacesTasks, specsByName } from '../stack/releases/state';
+import { listChangedServices, replacesTasks, specsByName } from '../stack/releases/state';
 import type { JudgedSwarm } from '../trials/doctor/judged';
 import { pollStack } from '../trials/doctor/poll-stack';
 import type { Traffic } from '../trials/doctor/traffic';
@@ -327,9 +327,17 @@ class Sending {
 
     // Only a refusal of the request itself proves that the engine hasn't made the change.
     const isUncertain = failure && !(isRefusal(failure.error) && failure.error.status < 500);
-    const hasWritten = isUncertain || sent.some(({ kind, action }) => kind === 'services' || action === 'create');
+    const isChange = ({ kind, action, name }: Step) =>
+      action === 'create' || (kind === 'services' && !(this.start.trials.hasFailed && this.#isIdle(name)));
+    const hasWritten = isUncertain || sent.some(isChange);
     await (hasWritten ? own?.note({}) : own?.withdraw());
     if (!hasWritten && conflicts.length > 0) throw describeConflicts(conflicts);
+  }
+
+  /** True if the release only sends a service's spec again, which starts no task. */
+  #isIdle(name: string): boolean {
+    const { history, state } = this.confirmed.release;
+    return !this.start.look.jobs.has(name) && !listChangedServices(history.state, state).includes(name);
   }
 
   async #explainStop(): Promise<Result> {

@@ -1,4 +1,4 @@
-// Drops the answer to each request of six typical runs in turn, and then kills the run at each. The laws hold after the
+// Drops the answer to each request of eight typical runs in turn, and then kills the run at each. The laws hold after the
 // run, and after the failure step and the new deployment that follow it.
 import { describe, expect, it } from 'vitest';
 import type { ServiceSpec } from '../api';
@@ -25,6 +25,7 @@ const migration = (tag: number, seconds: number) => ({
   migrate: { image: `acme/migrate:${tag}`, command: `sleep ${seconds}`, deploy: { mode: 'replicated-job' } },
 });
 const paced = { deploy: { replicas: 2, update_config: { order: 'start-first', delay: '2s' } } };
+const routed = { deploy: { replicas: 2, labels: { 'traefik.http.services.web.loadbalancer.server.port': '80' } } };
 const withPage = (tag: number) => ({
   services: { ...server('web', tag, { configs: ['page'] }) },
   configs: { page: { file: 'page' } },
@@ -36,6 +37,8 @@ interface Scenario {
   readonly act: (stack: Stack, way: Way) => Promise<Ending>;
   /** The swarm has this state if the run passes. */
   readonly named?: string;
+  /** True if a trial has to keep the release from the service. */
+  readonly isCaught?: boolean;
 }
 
 const guarded = (way: Way): Way => ({ ...way, request: { ...way.request, failureAction: 'rollback' } });
@@ -70,6 +73,16 @@ const scenarios: Record<string, Scenario> = {
     act: (stack, way) => stack.deploy(withPage(2), { ...guarded(way), files: { page: 'new' } }),
     named: 'web:2',
   },
+  'a release that passes its trial': {
+    earlier: [{ services: server('web', 1, routed) }],
+    act: (stack, way) => stack.deploy({ services: server('web', 2, routed) }, guarded(way)),
+    named: 'web:2',
+  },
+  'a release that fails its trial': {
+    earlier: [{ services: server('web', 1, routed) }],
+    act: (stack, way) => stack.deploy({ services: server('web', 'crash', routed) }, guarded(way)),
+    isCaught: true,
+  },
   'a rollback at its own pace': {
     earlier: [{ services: server('web', 1, paced) }, { services: server('web', 2, paced) }],
     act: (stack, way) => stack.rollBack('previous', way),
@@ -81,7 +94,7 @@ type Mishap = (request: TransportRequest, position: number) => 'arrives' | 'is l
 
 /** Returns the laws that a run with this mishap breaks, and the number of its requests. */
 async function tryRun(
-  { earlier, act, named }: Scenario,
+  { earlier, act, named, isCaught }: Scenario,
   mishap: Mishap,
   spoil?: (request: TransportRequest) => unknown,
 ) {
@@ -104,6 +117,8 @@ async function tryRun(
       const tasks = await client.tasks.list({ service: [id] });
       if (tasks.some(({ Status }) => Status.State === 'running')) broken.add('no job is cut off');
     }
+    if (isCaught && id !== 'create' && JSON.stringify(request.body ?? '').includes('web:crash'))
+      broken.add('a release that fails its trial touches no task');
     return (spoil?.(request) as undefined) ?? client.transport.request(request);
   }
 
@@ -164,6 +179,10 @@ async function tryRun(
     if ((await stack.describe()).includes('crash')) broken.add('the failure step takes a crashing release back');
   }
 
+  const listTrials = () => client.services.list({ filters: { label: [`swarmscope.trial-of=${stack.name}`] } });
+  if ((await listTrials()).length > 0) await act(stack, sound).catch(() => undefined);
+  if ((await listTrials()).length > 0) broken.add('no trial outlasts the next run');
+
   // A large swarm would slow the next runs down.
   for (const { ID } of await client.services.list({ filters: { label } })) await client.services.remove(ID);
   for (const { ID } of await client.configs.list({ label })) await client.configs.remove(ID);
@@ -186,6 +205,18 @@ describe.each(Object.entries(scenarios))('%s', (_, scenario) => {
       broken.push(...(await tryRun(scenario, mishapAt(at))).broken.map((law) => `request ${at}: ${law}`));
     expect([broken, calm.requests > 20]).toEqual([[], true]);
   });
+});
+
+it('without the trial, or without its removal, its laws break', async () => {
+  const scenario = scenarios['a release that fails its trial']!;
+  const act: Scenario['act'] = (stack, way) =>
+    scenario.act(stack, { ...way, request: { ...way.request, trial: false } });
+  const keep = ({ method }: TransportRequest) => (method === 'DELETE' ? { status: 200, headers: {} } : undefined);
+
+  expect((await tryRun({ ...scenario, act }, () => undefined)).broken).toEqual([
+    'a release that fails its trial touches no task',
+  ]);
+  expect((await tryRun(scenario, () => undefined, keep)).broken).toEqual(['no trial outlasts the next run']);
 });
 
 it('if a run doesn’t see the tasks of a job, it cuts the job off', async () => {

@@ -8,7 +8,9 @@ const hiddenFromProxies = { 'traefik.enable': 'false' };
 /** The name of a service has at most 63 characters. */
 const maxNameLength = 48;
 
-export function toTrialSpec({ Name, TaskTemplate }: ServiceSpec, stack: string): ServiceSpec {
+/** The container's labels name the ports on which it is asked. An unknown image in a simulated swarm listens there. */
+export function toTrialSpec({ Name, TaskTemplate }: ServiceSpec, stack: string, ports: readonly number[]): ServiceSpec {
+  const asked = Object.fromEntries(ports.map((port, at) => [`${trialOfLabel}.port-${at + 1}`, String(port)]));
   const { ContainerSpec, Networks, ...task } = TaskTemplate;
   return {
     Name: `${Name.slice(0, maxNameLength)}-trial-${crypto.randomUUID().slice(0, 6)}`,
@@ -18,7 +20,7 @@ export function toTrialSpec({ Name, TaskTemplate }: ServiceSpec, stack: string):
     TaskTemplate: {
       ...task,
       // The network's DNS server also answers for a container's host name.
-      ContainerSpec: { ...ContainerSpec, Labels: hiddenFromProxies, Hostname: undefined },
+      ContainerSpec: { ...ContainerSpec, Labels: { ...asked, ...hiddenFromProxies }, Hostname: undefined },
       Networks: Networks?.map(({ Aliases: _, ...attachment }) => attachment),
       RestartPolicy: { Condition: 'none' },
     },

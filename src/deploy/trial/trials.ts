@@ -51,6 +51,7 @@ interface Started {
 export class Trials {
   /** The services whose trials have passed. */
   readonly passed = new Set<string>();
+  hasFailed = false;
   /** The services that each one waits for, beside its prerequisites. */
   readonly callees: Prerequisites;
   readonly #release: Release;
@@ -108,6 +109,7 @@ export class Trials {
     if (result.outcome === 'passed') this.passed.add(name);
     if (result.outcome !== 'failed') return this.#tell(describeResult(name, result));
 
+    this.hasFailed = true;
     const problems = history.running.flatMap((service) =>
       service.Spec.Name === name ? describeFailedTrial(service, result.evidence) : [],
     );
@@ -126,7 +128,8 @@ export class Trials {
     const known = this.#started.get(name);
     if (known) return known;
 
-    const body = toTrialSpec(request.body as ServiceSpec, this.#release.history.stack);
+    const ports = (this.#choices.get(name)?.ports ?? []).map(({ port }) => port);
+    const body = toTrialSpec(request.body as ServiceSpec, this.#release.history.stack, ports);
     const started: Started = { name: body.Name };
     this.#started.set(name, started);
 

@@ -13,7 +13,7 @@ import type { Observation } from '../../observation/observation';
 import { byID, stateSince } from '../../observation/observation';
 import { verbatim } from '../../observation/swarm-problem';
 import { imageMissing } from '../../rules/images/image-missing';
-import { findErrorLine } from '../../rules/tasks/failures';
+import { findErrorLine, showsError } from '../../rules/tasks/failures';
 import { cleanLogLine, quoteOutput } from '../../rules/tasks/quote';
 import type { Clock } from '../clock';
 import { persist } from '../clock';
@@ -104,7 +104,8 @@ const shownBy = 'swarmscope deploy --show-values';
 
 async function quoteError(client: EngineClient, task: Task): Promise<Message[]> {
   const swarm = await readSwarm(client);
-  const line = findErrorLine(await readEndOfLog(new LogReader(client), task, swarm, 3_000).catch(() => []));
+  const log = await readEndOfLog(new LogReader(client), task, swarm, 3_000).catch(() => []);
+  const line = showsError(log) && findErrorLine(log);
   return line ? [say('Log: {0}', quoteOutput(cleanLogLine(line, task, swarm), shownBy))] : [];
 }
 

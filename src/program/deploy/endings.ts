@@ -30,11 +30,12 @@ export function printEnding(run: Run, ending: Ending): void {
   const shown = replaced || !judged ? undefined : { ...judged, requests };
   if (shown && outcome === 'well')
     printWell(run, verbose ? reportOfSwarm(shown) : reportOfWellStack(shown, record?.number), bill.map(english));
-  else if (shown?.status === 1 && record && !verbose) printReport(run, reportOfFailedStack(shown));
+  else if (shown?.status === 1 && (record || applied?.unsent.length) && !verbose)
+    printReport(run, reportOfFailedStack(shown));
   else if (shown && shown.status !== 0) printReport(run, reportOfSwarm(shown));
 
   if (reason && !isRefused) printError(english(reason));
-  if (applied && !isWhollySent(applied)) explainStop(run, applied);
+  if (applied && !isWhollySent(applied) && (record || outcome !== 'failed')) explainStop(run, applied);
   for (const { kind, name } of staying)
     tell(`The ${kind.slice(0, -1)} ${name} stays, as it is in use or can't be removed.`);
 

@@ -20,6 +20,7 @@ export const trialFailed: Cause = {
 export const describeFailedTrial = (service: Service, evidence: readonly Message[]): SwarmProblem => ({
   code: trialFailed.code,
   level: 'failure',
+  endsWait: true,
   subject: aboutService(service),
   services: [service.Spec.Name],
   message: say('The new release of {0} has failed its trial, so its running tasks stay.', service.Spec.Name),

@@ -43,7 +43,7 @@ httpd -f -p 80 -h /www &
 wait $!
 `;
 
-async function loadShopImages(swarm) {
+export async function loadShopImages(swarm) {
   if (!fs.existsSync(packagesRoot)) unpackPackages(packagesRoot, 'bookworm', ['postgresql-15']);
 
   const top = path.join(swarm.folder, 'shop');
