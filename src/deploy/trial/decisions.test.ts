@@ -98,6 +98,11 @@ describe('the comparison of answers', () => {
     expect((await compare(serverOf(['closed'], [9100, 8080]), old)).fault?.patience).toBe(30_000);
   });
 
+  it('names a port that is open only on loopback', async () => {
+    const fresh = { ...serverOf(['closed']), listPorts: async () => [{ port: 80, isLoopback: true, isUdp: false }] };
+    expect((await compare(fresh, serverOf([200]))).fault).toMatchObject({ patience: 15_000 });
+  });
+
   it('counts no answer if there is no way to ask', async () => {
     expect(await compare(serverOf([]), serverOf([]))).toEqual({});
   });

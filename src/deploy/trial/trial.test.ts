@@ -82,7 +82,6 @@ describe('a trial', () => {
     ['answers with errors', {}, site('return 500;'), /answers \/ with 500, where a running task gives 200/],
     ['refuses every page', {}, site('return 403;'), /answers \/ with 403/],
     ['listens on another port', {}, site('return 200;', '8080'), /listens on port 8080, but is called on port 80/],
-    ['listens only on loopback', {}, site('return 200;', '127.0.0.1:80'), /only at its loopback address/],
   ])('keeps the running tasks, and leaves nothing behind, if the release %s', async (_, edit, text, cause) => {
     const ended = await release({ web: server() }, { web: edit }, text ? { files: { site: text } } : {});
     expect(ended).toMatchObject({ outcome: 'failed', keepsTasks: true, writes: ['web-trial'], left: [] });
