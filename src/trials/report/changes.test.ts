@@ -3,7 +3,7 @@ import { english } from '../../formats/message';
 import type { PlannedRollout } from '../../observation/rollout';
 import { describeFields } from '../../stack/change/field-text';
 import type { FieldChange } from '../../stack/compare/compare-stack';
-import { changesOf, rolloutLines } from './changes';
+import { changesOf, foldSharedChanges, rolloutLines } from './changes';
 import type { Sketch } from './testing/plans';
 import { newTask, oldTask, planWith, rollout, service } from './testing/plans';
 
@@ -108,4 +108,16 @@ describe("a rollout's lines", () => {
     const updates = [{ at: 0, state, message: '' }];
     expect(linesOf({ ...rollout('web', [0, 0, 0]), updates })).toEqual(lines);
   });
+});
+
+it('prints a change once that three services share, and leaves each service the rest', () => {
+  const row = (name: string, ...fields: string[]) => ({ kind: 'service', change: 'update' as const, name, fields });
+  const rows = [row('a', 'driver', 'size', 'image'), row('b', 'driver', 'size', 'image'), row('c', 'driver', 'size')];
+
+  expect(foldSharedChanges(rows).map(({ name, fields }) => `${name}: ${fields}`)).toEqual([
+    'a, b, c: driver,size',
+    'a: image',
+    'b: image',
+  ]);
+  expect(foldSharedChanges(rows.slice(1))).toEqual(rows.slice(1));
 });

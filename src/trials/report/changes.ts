@@ -118,3 +118,29 @@ function taskRunText({ states, image, node, stopAt }: RolloutTask): string | und
   const until = stopAt === undefined ? '' : ` until ${seconds(stopAt)}`;
   return `${image} on ${node}${from}${until}`;
 }
+
+/** So many services share a change before it is printed once for all of them. */
+const minSharers = 3;
+
+/** Gives the settings that several services change alike one row. A service keeps its own row for the rest. */
+export function foldSharedChanges(rows: readonly ChangeRow[]): ChangeRow[] {
+  const edits = rows.flatMap((row) =>
+    row.kind === 'service' && row.change === 'update' ? row.fields.map((field) => ({ row, field })) : [],
+  );
+  const shared = [...Map.groupBy(edits, ({ row, field }) => `${row.effect}\n${field}`).values()].filter(
+    ({ length }) => length >= minSharers,
+  );
+
+  const byServices = Map.groupBy(shared, (same) => same.map(({ row }) => row.name).join(', '));
+  const folded = [...byServices].flatMap(([name, groups]) => {
+    const firsts = groups.flatMap(([first]) => first ?? []);
+    return firsts[0] ? { ...firsts[0].row, kind: 'services', name, fields: firsts.map(({ field }) => field) } : [];
+  });
+
+  const taken = Map.groupBy(shared.flat(), ({ row }) => row);
+  const rest = rows.flatMap((row) => {
+    const fields = row.fields.filter((field) => !taken.get(row)?.some((edit) => edit.field === field));
+    return taken.has(row) && fields.length === 0 ? [] : { ...row, fields };
+  });
+  return [...folded, ...rest];
+}

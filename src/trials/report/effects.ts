@@ -9,7 +9,10 @@ import { startsTasks } from '../plan/losses';
 import type { Outage } from '../plan/outages';
 import { describeBriefOutage, outagesOf } from '../plan/outages';
 import type { JudgedPlan } from '../plan/plan';
-import { listedIn } from '../plan/verdict';
+import { joinSentences } from '../../observation/fixes';
+import { shortList } from '../../observation/swarm-problem';
+import { isSite, nameSite } from '../connections/logs/visits';
+import { listedIn, triedConnections } from '../plan/verdict';
 
 interface BriefOutage {
   readonly service: string;
@@ -29,10 +32,17 @@ export function briefOutages(plan: JudgedPlan): BriefOutage[] {
     .sort((a, b) => (b.maxMilliseconds ?? 0) - (a.maxMilliseconds ?? 0))
     .map((outage) => ({
       service: outage.service,
-      text: describeBriefOutage(outage),
+      text: joinSentences(describeBriefOutage(outage), describeLostSites(outage, plan)),
       summary: summarizeOutage(outage),
       advice: steps.find(({ services }) => services?.includes(outage.service)),
     }));
+}
+
+/** The sites of a proxy go down with it. */
+function describeLostSites({ service, milliseconds }: Outage, plan: JudgedPlan): Message | undefined {
+  const routes = triedConnections(plan).filter((one) => isSite(one) && one.proxy === service && one.service !== service);
+  const sites = shortList([...new Set(routes.map((route) => nameSite(route, undefined)))]);
+  return milliseconds && sites ? say('Its sites are down meanwhile: {0}.', sites) : undefined;
 }
 
 function summarizeOutage({ minMilliseconds = 0, maxMilliseconds = 0, addsStartTime }: Outage): string {

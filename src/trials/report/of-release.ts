@@ -5,7 +5,7 @@ import type { Judgement } from '../../problems/judgement';
 import { oldBuild } from '../../rules/images/old-build';
 import type { JudgedPlan } from '../plan/plan';
 import { hasChanges, planSucceeds } from '../plan/verdict';
-import { changesOf } from './changes';
+import { changesOf, foldSharedChanges } from './changes';
 import { reportOfFolder } from './of-folder';
 import type { ReportOptions } from './of-plan';
 import { acceptAdvice, adviceSections, effectSections, reportOfPlan } from './of-plan';
@@ -41,7 +41,7 @@ export function reportOfRelease(all: readonly JudgedPlan[], options: ReportOptio
   const report = {
     ...whole,
     verdict: another ? judgeSeveral(plans, whole) : whole.verdict,
-    changes: listChanges(plans),
+    changes: listChanges(plans, isVerbose),
   };
   if (isVerbose) return report;
 
@@ -69,9 +69,10 @@ function judgeSeveral(plans: readonly JudgedPlan[], { verdict }: Report): Report
 
 const maxNames = 20;
 
-function listChanges(plans: readonly JudgedPlan[]): Report['changes'] {
+function listChanges(plans: readonly JudgedPlan[], isVerbose = false): Report['changes'] {
   const changes = plans.filter(({ missing }) => !missing).map((plan) => ({ plan, ...changesOf(plan, english) }));
-  const rows = changes.flatMap((one) => one.rows ?? []);
+  const all = changes.flatMap((one) => one.rows ?? []);
+  const rows = isVerbose ? all : foldSharedChanges(all);
   if (plans.length === 1) return changes[0] && { rows, note: changes[0].note };
 
   const same = changes.filter(({ plan }) => planSucceeds(plan) && !hasChanges(plan)).map(({ plan }) => plan.stack);
