@@ -45,7 +45,7 @@ export function registerStackFiles(app: App): StackDocuments {
     documents,
     otherStacks,
     new StackLanguage(app, documents, otherStacks, traefikStacks),
-    new StackQuickFixes(diagnostics).register(),
+    new StackQuickFixes(diagnostics, documents).register(),
   );
   return documents;
 }

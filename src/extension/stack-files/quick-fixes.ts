@@ -18,8 +18,10 @@ import { inSlices } from '../slices';
 import { fileBeside, pathOfUri } from '../stacks/files';
 import { trials } from '../thread/trials';
 import type { StackDiagnostics } from './diagnostics';
+import type { StackDocuments } from './documents';
 import { isAdaptation } from './model/fix-order';
 import { pageCommand } from './pages';
+import { offerSafeUpdate } from './safe-update';
 import type { UnderlinedProblem } from './underlines';
 import { rangeOf } from './underlines';
 
@@ -31,7 +33,10 @@ const patience = 8_000;
 const pauseAfterTyping = 500;
 
 export class StackQuickFixes implements vscode.CodeActionProvider {
-  constructor(private readonly checks: StackDiagnostics) {}
+  constructor(
+    private readonly checks: StackDiagnostics,
+    private readonly documents?: StackDocuments,
+  ) {}
 
   /** A connection may be declared in any file, such as a proxy's settings. */
   register(): vscode.Disposable {
@@ -48,13 +53,14 @@ export class StackQuickFixes implements vscode.CodeActionProvider {
 
     const { version } = document;
     const problems = this.checks.underlines.problemsAt(document, range);
-    const [ofRules, repairs, restoring, secondChoices, accepting, silencing] = await Promise.all([
+    const [ofRules, repairs, restoring, secondChoices, accepting, silencing, safeUpdates] = await Promise.all([
       offerFixes(document, problems, ({ fixes }) => fixes.filter(({ isSecondChoice }) => !isSecondChoice)),
       this.#offerRepairs(document, range, context),
       offerFixes(document, problems, (one) => one.restoring ?? restoreWithoutTrial(document, one, problems)),
       offerFixes(document, problems, ({ fixes }) => fixes.filter(({ isSecondChoice }) => isSecondChoice)),
       offerFixes(document, problems, ({ accepting = [] }) => accepting),
       offerSilencing(document, problems),
+      this.documents ? offerSafeUpdate(this.documents, document, range) : [],
     ]);
     if (document.version !== version) return [];
 
@@ -72,6 +78,7 @@ export class StackQuickFixes implements vscode.CodeActionProvider {
       ...offerPages(problems),
       ...dropRepeats([...secondChoices, ...accepting, ...silencing]),
       ...(isUnsure ? [offerCommand(t('This isn’t a stack file'), 'swarmscope.ignoreStackFile', document)] : []),
+      ...safeUpdates,
     ];
 
     // The editor moves an action without diagnostics behind those that have some.

@@ -28,7 +28,7 @@ export function writeFixes(files: readonly FixedFile[], output: NodeJS.WriteStre
   return isComplete;
 }
 
-function replaceFile({ file, before, after }: FixedFile): void {
+export function replaceFile({ file, before, after }: FixedFile): void {
   const bytes = fs.readFileSync(file);
   const stats = fs.statSync(file);
   if (!(stats.mode & ownerMayWrite)) throw new Error(`${file} is read-only, so it isn't fixed`);

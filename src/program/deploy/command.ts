@@ -37,19 +37,7 @@ export async function deploy(args: readonly string[]): Promise<number> {
   return catchFailure(async () => {
     refuseEmptyArguments(values, positionals);
     const to = readTarget(values);
-    if (to === undefined) {
-      const request = await readStatedRequest(values, positionals);
-      const loaded = await loadStacks(request, values);
-      return await withRun(values, request.settings, async (run) => {
-        const own = await makeDeployRequest(run, loaded);
-        const stacks = [...own.stacks.keys()];
-        const endings = await deployStacks(own, makeSurface(run, stacks.length));
-
-        const status = sumUp(run, stacks, endings);
-        printJson(run, stacks, endings, status);
-        return status;
-      });
-    }
+    if (to === undefined) return deployFiles(values, positionals);
 
     const { stack, settings } = await readStatedStack(values, positionals);
     // A rollback sends the logins if the releases have, so only the option itself overrides that.
@@ -63,6 +51,25 @@ export async function deploy(args: readonly string[]): Promise<number> {
       return status;
     });
   }, describeError);
+}
+
+async function deployFiles(values: Values, positionals: readonly string[]): Promise<number> {
+  const request = await readStatedRequest(values, positionals);
+  const loaded = await loadStacks(request, values);
+  let isEdited = false;
+
+  const status = await withRun(values, request.settings, async (run) => {
+    const own = await makeDeployRequest(run, loaded);
+    const stacks = [...own.stacks.keys()];
+    const endings = await deployStacks(own, makeSurface(run, stacks.length));
+    isEdited = run.hasEditedFiles === true;
+    if (isEdited) return 1;
+
+    const result = sumUp(run, stacks, endings);
+    printJson(run, stacks, endings, result);
+    return result;
+  });
+  return isEdited ? deployFiles(values, positionals) : status;
 }
 
 const describeOtherTargets = (to: RollbackTarget): string =>

@@ -36,6 +36,8 @@ export interface Run {
   readonly rollbackPlans: Map<string, JudgedPlan>;
   /** What the last plan of the files rests on. */
   basis?: Report['basis'];
+  /** True if the user has taken an offered edit instead of the deployment. */
+  hasEditedFiles?: boolean;
 }
 
 export function clearProgress(): void {

@@ -21,7 +21,7 @@ import type { JudgedPlan } from '../../trials/plan/plan';
 import { reportOfRelease } from '../../trials/report/of-release';
 import type { Report } from '../../trials/report/report';
 import { entriesOf, withEntries } from '../../trials/report/report';
-import { ask } from '../ask';
+import { agrees, ask, readAnswer } from '../ask';
 import { readProjectSilences } from '../doctor-project';
 import { waitWithProgress } from '../doctor-wait';
 import { isPassedOn } from '../passed-on';
@@ -30,6 +30,7 @@ import { UsageError } from '../usage';
 import { printEnding } from './endings';
 import type { Run } from './run';
 import { canAsk, printReport, swarmName, tell } from './run';
+import { describeSafeUpdates, listEditedFiles, listSafeUpdates, writeSafeUpdates } from './safe-updates';
 
 export function makeSurface(run: Run, stackCount = 1): Surface {
   const { client, values, gate, ignored, signal } = run;
@@ -97,7 +98,12 @@ function printPlans(run: Run, proposals: readonly Proposal[]): void {
 function withTrials(report: Report, proposals: readonly Proposal[]): Report {
   const isStopped = proposals.some(({ plan }) => plan?.judgements.some(stops));
   const lines = isStopped ? [] : describeChoices(proposals.flatMap(({ trials = [] }) => trials)).map(english);
-  return { ...report, sections: withEntries([{ title: 'Trial', entries: entriesOf(lines) }, ...report.sections]) };
+  const sections = [
+    ...report.sections,
+    { title: 'To update without an outage', entries: entriesOf(describeSafeUpdates(listSafeUpdates(proposals))) },
+    { title: 'Trial', entries: entriesOf(lines) },
+  ];
+  return { ...report, sections: withEntries(sections) };
 }
 
 function reportOfRollback(run: Run, release: Rollback, plans: readonly JudgedPlan[]) {
@@ -112,7 +118,8 @@ function reportOfRollback(run: Run, release: Rollback, plans: readonly JudgedPla
 }
 
 /** Throws UsageError without a terminal. */
-async function confirm({ values }: Run, question: Question): Promise<boolean> {
+async function confirm(run: Run, question: Question): Promise<boolean> {
+  const { values } = run;
   if ('outdated' in question) {
     const { found, message } = question.outdated;
     tell(found.conflicts ? message : `${message} Planning again.`);
@@ -129,5 +136,14 @@ async function confirm({ values }: Run, question: Question): Promise<boolean> {
   const stacks = releases.map(({ history }) => history.stack).join(', ');
   const target = releases.find(isRollback)?.target;
   const swarm = swarmName(values);
-  return ask(target ? `Return ${stacks} on ${swarm} to ${describeTarget(target)}?` : `Deploy ${stacks} to ${swarm}?`);
+  if (target) return ask(`Return ${stacks} on ${swarm} to ${describeTarget(target)}?`);
+
+  const updates = listSafeUpdates(question.proposals);
+  const files = listEditedFiles(updates).join(', ');
+  if (files) tell(`To write the edit against the outage into ${files} and plan again, answer e.`);
+
+  const answer = await readAnswer(`Deploy ${stacks} to ${swarm}?`, files ? 'y/N/e' : 'y/N');
+  run.hasEditedFiles = files !== '' && answer.toLowerCase() === 'e';
+  if (run.hasEditedFiles) process.stderr.write(writeSafeUpdates(updates));
+  return agrees(answer);
 }

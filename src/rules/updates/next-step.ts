@@ -24,6 +24,9 @@ export function* findRoutedUpdates(facts: ChangeFacts) {
 
 export const startsFirst = ({ UpdateConfig }: ServiceSpec): boolean => UpdateConfig?.Order === 'start-first';
 
+export const hasHostPort = ({ EndpointSpec }: ServiceSpec): boolean =>
+  (EndpointSpec?.Ports ?? []).some(({ PublishMode, PublishedPort }) => PublishMode === 'host' && PublishedPort);
+
 function adviseOnUpdate(
   service: TrialService,
   { updates, lowest, delays }: PlannedRollout,
@@ -50,10 +53,7 @@ function canStartFirst({ before, wanted, running }: TrialService, { cluster, ima
   const hasData = storedDataOf(container, cluster?.volumes, images).some(
     ({ place }) => place !== 'shared' || isDatabase(container, images),
   );
-  const hasHostPort = wanted.EndpointSpec?.Ports?.some(
-    ({ PublishMode, PublishedPort }) => PublishMode === 'host' && PublishedPort,
-  );
-  if (hasData || hasHostPort || !before) return false;
+  if (hasData || hasHostPort(wanted) || !before) return false;
 
   const swarm = { now: 0, nodes: cluster?.nodes, tasks: cluster?.tasks };
   const placed = { service: { ...before, Spec: wanted }, slots: [{ tasks: running }], swarm };

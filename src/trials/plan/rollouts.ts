@@ -75,7 +75,20 @@ function findPollingProxy(copy: CopyView, service: Service): RolloutDelays['prox
   const networks = copy.networksOf(service);
   const isNear = (other: Service) => copy.networksOf(other).some((network) => networks.includes(network));
   const proxy = copy.names.services.find((other) => mayBeTraefik(other) && isNear(other));
-  return proxy && { service: proxy.Spec.Name, refresh: readRefresh(copy, proxy.Spec) };
+  if (!proxy) return undefined;
+
+  const refresh = readRefresh(copy, proxy.Spec);
+  return outlasts(service, refresh) ? undefined : { service: proxy.Spec.Name, refresh };
+}
+
+/** No program ends at this signal. */
+const harmlessSignal = /^(?:SIG)?CONT$/i;
+
+/** True if the old tasks go on serving beside the new ones for longer than so many milliseconds. */
+function outlasts({ Spec, PreviousSpec = Spec }: Service, milliseconds: number): boolean {
+  const { StopSignal = '', StopGracePeriod = 0 } = PreviousSpec.TaskTemplate.ContainerSpec ?? {};
+  const lingers = harmlessSignal.test(StopSignal) && Number(StopGracePeriod) / 1e6 > milliseconds;
+  return lingers && Spec.UpdateConfig?.Order === 'start-first';
 }
 
 /** Captures the period in a flag, a variable, or a line of YAML or TOML. */

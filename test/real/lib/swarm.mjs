@@ -1,6 +1,7 @@
 // A swarm of three real engines. A hub in its own network namespace connects them, and has no link to the host's
 // network.
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -107,6 +108,21 @@ export class RealSwarm {
   /** Runs one of the built program's commands on this swarm, and returns `{ status, out, err }`. */
   swarmscope(command, ...args) {
     return tryRun([...swarmscope, command, '--host', this.host, ...asOnTerminal(command, args)], this.processOptions);
+  }
+
+  /** Runs such a command in a terminal, and gives its questions these answers. Returns `{ status, out }`. */
+  async swarmscopeInTerminal(answers, command, ...args) {
+    const line = shellWords([...swarmscope, command, '--host', this.host, ...args]);
+    const child = spawn('script', ['--quiet', '--return', '--command', line, '/dev/null'], this.processOptions);
+    const open = [...answers];
+    let out = '';
+    child.stdout.on('data', (chunk) => {
+      out += chunk;
+      if (/\[y\/N\S*\] $/.test(out)) child.stdin.write(`${open.shift() ?? 'n'}\n`);
+    });
+
+    const [status] = await once(child, 'close');
+    return { status, out };
   }
 
   /** Runs such a command in the hub's network, the only one that has the nodes' addresses. */
