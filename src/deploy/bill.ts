@@ -18,7 +18,7 @@ export interface Bill {
   readonly until: number;
 }
 
-const maxLines = 20_000;
+const maxLines = 5_000;
 /** The requests of so many milliseconds show which pages worked before. */
 const lookBack = 2 * minute;
 

@@ -45,11 +45,11 @@ async function openSite(swarm, stack, takesEdit) {
     const [before, start] = [visitors.countFailures(), performance.now()];
     const { status, out, err } = await deploy('--yes', '--failure-action', 'rollback');
     const seconds = Math.round((performance.now() - start) / 1_000);
+    if (process.env.VERBOSE) console.log(out + err);
 
-    await visitors.untilCalm();
+    await visitors.untilCalm().catch((error) => assert.fail(`${error.message}\n${out}${err}`));
     const lost = visitors.countFailures() - before;
     console.log(`    ${stack}: ${name}: status ${status} after ${seconds} s, ${lost} failed requests`);
-    if (process.env.VERBOSE) console.log(out + err);
     return { status, lost, text: out + err };
   }
   return { release, [Symbol.dispose]: visitors[Symbol.dispose] };

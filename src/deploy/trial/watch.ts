@@ -13,7 +13,8 @@ import type { Observation } from '../../observation/observation';
 import { byID, stateSince } from '../../observation/observation';
 import { verbatim } from '../../observation/swarm-problem';
 import { imageMissing } from '../../rules/images/image-missing';
-import { findErrorLine, showsError } from '../../rules/tasks/failures';
+import { formatSize } from '../../formats/size';
+import { exceededLimitOf, findErrorLine, showsError } from '../../rules/tasks/failures';
 import { cleanLogLine, quoteOutput } from '../../rules/tasks/quote';
 import type { Clock } from '../clock';
 import { persist } from '../clock';
@@ -123,11 +124,16 @@ async function explainEnd(client: EngineClient, trial: Trial, task: Task): Promi
   if (problem?.code === imageMissing.code && !trial.sendsLogin)
     return { outcome: 'untried', reason: say('its node couldn’t get the image without a login') };
 
-  const cause = problem?.message ?? (Err ? verbatim(Err) : say('The new task has exited with 0.'));
-  const details = problem?.evidence.map(withoutCommand) ?? [];
-  return { outcome: 'failed', evidence: [cause, ...details] };
+  // The rules' other evidence is about restarts, which a trial doesn't have.
+  const quotes = problem?.evidence.filter((line) => JSON.stringify(line).includes('"shownBy"')) ?? [];
+  const limit = exceededLimitOf(task, swarm);
+  const evidence = [
+    problem?.message ?? (Err ? verbatim(Err) : say('The new task has exited with 0.')),
+    ...(limit ? [say('It was killed, probably at its memory limit of {0}.', formatSize(limit))] : []),
+    ...quotes.map(withOwnCommand),
+  ];
+  return { outcome: 'failed', evidence };
 }
 
-function withoutCommand(message: Message): Message {
-  return JSON.parse(JSON.stringify(message, (key, value: unknown) => (key === 'shownBy' ? shownBy : value)));
-}
+const withOwnCommand = (line: Message): Message =>
+  JSON.parse(JSON.stringify(line, (key, value: unknown) => (key === 'shownBy' ? shownBy : value)));

@@ -25,9 +25,10 @@ it.each<[string, Request[], string[]]>([
   ['no error from before it', [[-6, '/', 502], good], []],
   ['no page that was failing before', [good, [-1, '/old', 500], [1, '/old', 500], [2, '/new', 500]], ['500 /new']],
   ['no error of another stack', [good, [1, '/', 502, 'blog@swarm']], []],
-  ['the proxy’s 404 for a page that worked', [good, [1, '/', 404, '-']], ['404 /']],
-  ['no 404 of a scanner', [good, [1, '/.env', 404, '-']], []],
-  ['no 404 for an unknown host that came before too', [[-6, '/', 404, '-'], good, [1, '/', 404, '-']], []],
+  ['the proxy’s 404 for a page that worked', [[-1, '/', 200], [1, '/', 404, '-'], [9, '/', 200]], ['404 /']],
+  ['no 404 of another site with the same path', [[-1, '/', 200], [1, '/', 404, '-'], [2, '/', 200]], []],
+  ['no 404 of a scanner', [good, [60, '/.env', 404, '-']], []],
+  ['no 404 for an unknown host that came before too', [[-6, '/', 404, '-'], good, [60, '/', 404, '-']], []],
   ['no 404 of the application', [good, [1, '/', 404]], []],
 ])('the visitors’ failures have %s', (_, requests, failures) => {
   expect(listFailures(requests)).toEqual(failures);

@@ -75,6 +75,23 @@ export async function readAccessLogs(
 const isUnrouted = ({ traefik, status }: TimedRequest): boolean =>
   status === 404 && ['', '-'].includes(traefik?.router ?? '?');
 
+/** A router is silent if it goes without a request for so many of its usual pauses. */
+const silentPauses = 4;
+
+/** Returns a function that says whether a router had stopped taking requests at some time. */
+function findSilences(routed: readonly TimedRequest[], start: number, end: number) {
+  const byRouter = Map.groupBy(routed, ({ traefik }) => traefik?.router);
+
+  return (router: string | undefined, time: number): boolean => {
+    const own = byRouter.get(router) ?? [];
+    const countUntil = (limit: number) => own.findLastIndex((one) => one.time < limit) + 1;
+    const usualPause = (start - (own[0]?.time ?? start)) / countUntil(start);
+
+    const at = countUntil(time);
+    return (own[at]?.time ?? end) - (own[at - 1]?.time ?? time) >= silentPauses * usualPause;
+  };
+}
+
 /**
  * Returns the requests of the stack's visitors since `start`, the oldest first. While a route has no task, Traefik
  * answers 404 itself, which is a failure for a page that worked before. A page that failed before doesn't count.
@@ -88,10 +105,16 @@ export function listVisitsSince(logs: readonly AccessLog[], { routers }: Traffic
     const earlier = requests.filter(({ time }) => time < start);
     const lastAnswers = new Map(earlier.filter(isOfStack).map((request) => [request.path, request]));
     const scanned = new Set(earlier.filter(isUnrouted).map(({ path }) => path));
-    const hasWorked = ({ path }: TimedRequest) => (lastAnswers.get(path)?.status ?? 500) < 400 && !scanned.has(path);
+    const isSilent = findSilences(requests.filter(isOfStack), start, requests.at(-1)?.time ?? start);
+
+    // A log may lack the host, and another site may have the same path. Then the page's own route still answers.
+    function isLost({ path, time }: TimedRequest): boolean {
+      const last = lastAnswers.get(path);
+      return last !== undefined && last.status < 400 && !scanned.has(path) && isSilent(last.traefik?.router, time);
+    }
 
     return requests.slice(earlier.length).flatMap((request) => {
-      if (isUnrouted(request)) return hasWorked(request) ? { ...request, isFailure: true } : [];
+      if (isUnrouted(request)) return isLost(request) ? { ...request, isFailure: true } : [];
       return isOfStack(request) && !(request.isFailure && lastAnswers.get(request.path)?.isFailure) ? request : [];
     });
   });
