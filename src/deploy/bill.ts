@@ -14,7 +14,7 @@ export interface Bill {
   readonly requests: RequestCount | undefined;
   /** The proxies that have started a task meanwhile. */
   readonly restarted: readonly string[];
-  /** The engine's time of the last request that it counts, in milliseconds since 1970. */
+  /** The engine's time from which it counts no request, in milliseconds since 1970. */
   readonly until: number;
 }
 
@@ -38,7 +38,7 @@ export async function countRequests(client: EngineClient, traffic: Traffic, star
   return {
     requests: visits.length > 0 ? requests : undefined,
     restarted: [...new Set(restarted)],
-    until: visits.at(-1)?.time ?? start,
+    until: (visits.at(-1)?.time ?? start) + 1,
   };
 }
 

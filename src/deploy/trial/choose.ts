@@ -123,6 +123,6 @@ export function describeChoices(choices: readonly TrialChoice[]): Message[] {
     .map(({ whyNot, names }) =>
       whyNot
         ? say('No trial for {0}: {1}.', names, [whyNot])
-        : say('One new task of {0} is tried first, beside the running ones and without visitors.', names),
+        : say('Tried first, with one new task beside the running ones and without visitors: {0}.', names),
     );
 }

@@ -50,7 +50,7 @@ describe('the choice of the tried services', async () => {
   it('leaves out new services and those that keep their tasks, and gives each reason once', async () => {
     expect(await choose({ web: web(1, {}, { replicas: 3 }), fresh: web(2) })).toEqual([]);
     expect(describeChoices(await choose({ mail_worker: web(2), idle: web(2), web: web(2) })).map(english)).toEqual([
-      'One new task of shop_web is tried first, beside the running ones and without visitors.',
+      'Tried first, with one new task beside the running ones and without visitors: shop_web.',
       'No trial for shop_mail_worker: it is a worker, or nothing is known to call it.',
       'No trial for shop_idle: no task runs now.',
     ]);

@@ -78,23 +78,25 @@ const isUnrouted = ({ traefik, status }: TimedRequest): boolean =>
 /** A router is silent if it goes without a request for so many of its usual pauses. */
 const silentPauses = 4;
 
-/** Returns a function that says whether a router had stopped taking requests at some time. */
-function findSilences(routed: readonly TimedRequest[], start: number, end: number) {
+/** Returns a function that says whether a router took no requests around some time. The log ends at `end`. */
+function findSilences(routed: readonly TimedRequest[], end: number) {
   const byRouter = Map.groupBy(routed, ({ traefik }) => traefik?.router);
 
   return (router: string | undefined, time: number): boolean => {
     const own = byRouter.get(router) ?? [];
-    const countUntil = (limit: number) => own.findLastIndex((one) => one.time < limit) + 1;
-    const usualPause = (start - (own[0]?.time ?? start)) / countUntil(start);
+    const at = own.findLastIndex((one) => one.time < time);
+    const [first = time, last = time] = [own[0]?.time, own.at(-1)?.time];
+    const [before = first, after = end] = [own[at]?.time, own[at + 1]?.time];
 
-    const at = countUntil(time);
-    return (own[at]?.time ?? end) - (own[at - 1]?.time ?? time) >= silentPauses * usualPause;
+    const gap = at < 0 ? first - time : after - before;
+    const busyTime = last - first - (at >= 0 && own[at + 1] ? gap : 0);
+    return gap > (silentPauses * busyTime) / own.length;
   };
 }
 
 /**
  * Returns the requests of the stack's visitors since `start`, the oldest first. While a route has no task, Traefik
- * answers 404 itself, which is a failure for a page that worked before. A page that failed before doesn't count.
+ * answers 404 itself, which is a failure too. A page that has only ever failed, also before, doesn't count.
  */
 export function listVisitsSince(logs: readonly AccessLog[], { routers }: Traffic, start: number): TimedRequest[] {
   const visits = [...Map.groupBy(logs, ({ proxy }) => proxy)].flatMap(([{ name, isOwn }, own]) => {
@@ -102,20 +104,21 @@ export function listVisitsSince(logs: readonly AccessLog[], { routers }: Traffic
     const isOfStack = (request: TimedRequest) =>
       !isUnrouted(request) && (isOwn || routers.some((router) => `-${request.traefik?.router}`.endsWith(`-${router}`)));
 
-    const earlier = requests.filter(({ time }) => time < start);
-    const lastAnswers = new Map(earlier.filter(isOfStack).map((request) => [request.path, request]));
-    const scanned = new Set(earlier.filter(isUnrouted).map(({ path }) => path));
-    const isSilent = findSilences(requests.filter(isOfStack), start, requests.at(-1)?.time ?? start);
+    const routed = requests.filter(isOfStack);
+    const working = new Map(routed.flatMap(({ path, status, traefik }) => (status < 400 ? [[path, traefik?.router]] : [])));
+    const broken = new Set(routed.flatMap(({ path, time, isFailure }) => (isFailure && time < start ? path : [])));
 
     // A log may lack the host, and another site may have the same path. Then the page's own route still answers.
-    function isLost({ path, time }: TimedRequest): boolean {
-      const last = lastAnswers.get(path);
-      return last !== undefined && last.status < 400 && !scanned.has(path) && isSilent(last.traefik?.router, time);
-    }
+    const isSilent = findSilences(routed, requests.at(-1)?.time ?? start);
+    const isLost = ({ path, time }: TimedRequest) => working.has(path) && isSilent(working.get(path), time);
+    const scans = requests.filter((request) => request.time < start && isUnrouted(request) && !isLost(request));
+    const scanned = new Set(scans.map(({ path }) => path));
 
-    return requests.slice(earlier.length).flatMap((request) => {
-      if (isUnrouted(request)) return isLost(request) ? { ...request, isFailure: true } : [];
-      return isOfStack(request) && !(request.isFailure && lastAnswers.get(request.path)?.isFailure) ? request : [];
+    return requests.flatMap((request) => {
+      const { path, time } = request;
+      if (time < start) return [];
+      if (isUnrouted(request)) return isLost(request) && !scanned.has(path) ? { ...request, isFailure: true } : [];
+      return isOfStack(request) && (working.has(path) || !broken.has(path)) ? request : [];
     });
   });
   return visits.sort((a, b) => a.time - b.time);
