@@ -321,7 +321,9 @@ export function judgeAnswers(
   const { proxy, since, requests, all } = answers;
   const servers = route.leadsTo ?? [route.service];
   const age = logged.swarm.now - since;
-  if (answers.lost && areEnough(answers.lost.requests)) return describeLoss(route, answers, answers.lost);
+  // Traefik may not have noticed yet that a route has a task again.
+  if (answers.lost && areEnough(answers.lost.requests))
+    return age < rolloutTime ? doubtLoss(answers, age) : describeLoss(route, answers, answers.lost);
 
   const outage = listOutage(requests);
   const failures = outage.filter(hasFailed);

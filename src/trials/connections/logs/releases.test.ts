@@ -58,6 +58,11 @@ describe('requests that find no route', () => {
     expect((await judgeChange(visitAt, db, 'shop.test')).results).toEqual(['works']);
   });
 
+  it('keep a wait going while the proxy may not have noticed a task that has just started', async () => {
+    const { results, isSettling } = await judgeChange(allLost, { ages: [10], updated: 12 }, 'shop.test');
+    expect([results, isSettling]).toEqual([['not checked'], true]);
+  });
+
   it('keep a wait going while they are few', async () => {
     const visitAt = (age: number): Visit => (age < 3 ? allLost(age) : [pageAt(age), 200]);
     const db = { ...changed(rule(shop), rule(staging)), updated: 5 };
