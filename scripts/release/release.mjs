@@ -1,10 +1,11 @@
-// Builds a release's files reproducibly in out/release: the program as an npm package, the extension as a .vsix, their
-// checksums, and release notes from the changelog.
+// Builds a release's files reproducibly in out/release: the program as an npm package and as an executable for this
+// platform, the extension as a .vsix, the list of the packages in them, checksums, and release notes from the changelog.
 //   npm run release
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { node, npm, root } from '../lib.mjs';
+import { buildExecutable, canBuildExecutable, executableName } from './executable.mjs';
 import { manifest, repository } from './shipped.mjs';
 
 const { name, version } = manifest;
@@ -24,14 +25,33 @@ function notes() {
   return process.exit(1);
 }
 
+/** Returns the packages in the latest build, which its notices list first. */
+function listPackages(title) {
+  const [, list] = fs.readFileSync(path.join(root, 'dist/ThirdPartyNotices.txt'), 'utf8').split('\n\n');
+  return `${title}\n\n${list}\n`;
+}
+
 fs.rmSync(folder, { recursive: true, force: true });
 fs.mkdirSync(folder, { recursive: true });
 fs.writeFileSync(path.join(folder, 'notes.md'), notes());
+
 await need(node(['scripts/release/package.mjs']));
 fs.copyFileSync(path.join(root, 'out/swarmscope.vsix'), path.join(folder, `${name}-${version}.vsix`));
+const inExtension = listPackages('The extension contains at most these packages:');
+
 await need(npm(['pack', '--silent', '--pack-destination', folder]));
-const packages = [`${name}-${version}.tgz`, `${name}-${version}.vsix`];
-const sums = packages.map((file) => {
+const inCommand = listPackages(`The command contains these packages, and its executable also Node.js ${process.version}:`);
+fs.writeFileSync(path.join(folder, 'packages.txt'), `${inCommand}\n${inExtension}`);
+
+const made = [`${name}-${version}.tgz`, `${name}-${version}.vsix`, 'packages.txt'];
+if (canBuildExecutable) {
+  await buildExecutable(path.join(folder, executableName));
+  made.push(executableName);
+} else {
+  console.log("This Node can't make the executable. For that, use a build from nodejs.org.");
+}
+
+const sums = made.map((file) => {
   const sum = createHash('sha256')
     .update(fs.readFileSync(path.join(folder, file)))
     .digest('hex');

@@ -5,6 +5,7 @@ import { deserialize, serialize } from 'node:v8';
 import { Script } from 'node:vm';
 import { crc32, gunzipSync } from 'node:zlib';
 import { makeFolder } from '../simulation/engine/listeners/make-folder';
+import { isExecutable, isShippedFile, readShippedFile } from '../simulation/engine/listeners/shipped-files';
 import { writeWholeSync } from '../simulation/engine/listeners/write-whole';
 
 /** V8's compiled code for a bundle part, with the checksum of its source. */
@@ -16,8 +17,13 @@ interface CachedCode {
 const folder = path.join(__dirname, 'program');
 const opening = Buffer.from('(function (exports, require, module, __filename, __dirname) {');
 const closing = Buffer.from('\n})');
+
 /** `createRequire` would do the same, but its module takes milliseconds to load. */
-const nodeRequire = (wanted: string) => require(wanted.startsWith('.') ? path.join(folder, wanted) : wanted);
+function nodeRequire(wanted: string) {
+  // In a thread of the executable, `require` would look for an optional package in the current folder.
+  if (isExecutable && !process.getBuiltinModule(wanted)) throw new Error(`The executable has no module ${wanted}`);
+  return require(wanted.startsWith('.') ? path.join(folder, wanted) : wanted);
+}
 
 const modules = new Map<string, { readonly exports: unknown }>();
 /** V8's code cache from the previous run of the same command. */
@@ -34,7 +40,7 @@ export function loadPart(name: string): unknown {
   const loaded = modules.get(name);
   if (loaded) return loaded.exports;
   const file = path.join(folder, name);
-  const bytes = fs.existsSync(file) ? fs.readFileSync(file) : gunzipSync(fs.readFileSync(`${file}.gz`));
+  const bytes = isShippedFile(file) ? readShippedFile(file) : gunzipSync(readShippedFile(`${file}.gz`));
   const stamp = crc32(bytes);
   // The bundler writes only ASCII. Node keeps a long string from one buffer off the heap, so V8 needn't copy it.
   const source = Buffer.concat([opening, bytes, closing]).toString('latin1');
@@ -75,10 +81,11 @@ function requireFromPart(wanted: string): unknown {
 }
 
 const isPart = (name: string): boolean =>
-  /^\.\/[^/]+\.js$/.test(name) && [name, `${name}.gz`].some((file) => fs.existsSync(path.join(folder, file)));
+  /^\.\/[^/]+\.js$/.test(name) && [name, `${name}.gz`].some((file) => isShippedFile(path.join(folder, file)));
 
 /** Returns the current command's cache file, or undefined if caching is off. */
 function cacheFile(): string | undefined {
+  if (process.argv[2] === undefined) return undefined; // A thread has no command.
   if (process.env.NODE_DISABLE_COMPILE_CACHE) return undefined; // Honor Node's own switch for turning off the compile cache.
   try {
     const { XDG_CACHE_HOME, LOCALAPPDATA } = process.env;

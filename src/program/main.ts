@@ -52,11 +52,14 @@ async function main([name, ...rest]: readonly string[]): Promise<number> {
     case '-v':
       process.stdout.write(`swarmscope ${version}\n`);
       return 0;
+    case '--licenses':
+      process.stdout.write((await import('./licences')).readLicences());
+      return 0;
   }
 
   const load = commands.get(name);
   if (!load) {
-    const suggestion = didYouMean(name, [...commands.keys(), 'help', '--help', 'version', '--version']);
+    const suggestion = didYouMean(name, [...commands.keys(), 'help', '--help', 'version', '--version', '--licenses']);
     throw new UsageError(`unknown command: ${name}${suggestion}\nRun 'swarmscope --help' for a list of commands`);
   }
   const command = await load();

@@ -3,6 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { singleQuoted } from '../formats/words';
 import { makeFolder } from '../simulation/engine/listeners/make-folder';
+import { isExecutable } from '../simulation/engine/listeners/shipped-files';
 import { writeWholeSync } from '../simulation/engine/listeners/write-whole';
 import { printHelp } from './options/help';
 import { readCommandLine } from './options/read';
@@ -40,9 +41,9 @@ export async function plugin(args: readonly string[]): Promise<number> {
       return 0;
     }
     makeFolder(folder);
-    const program = await fs.realpath(process.argv[1]!);
     // Without `--`, Node itself would interpret the plugin's options, such as --env-file.
-    const line = [process.execPath, '--', program, 'docker-plan'].map(singleQuoted).join(' ');
+    const script = isExecutable ? [] : ['--', await fs.realpath(process.argv[1]!)];
+    const line = [process.execPath, ...script, 'docker-plan'].map(singleQuoted).join(' ');
     writeWholeSync(file, `#!/bin/sh\n${mark}\nexec ${line} "$@"\n`, { mode: 0o755 });
     process.stdout.write(`Installed ${file}\nTry: docker plan -c stack.yml mystack\n`);
     return 0;

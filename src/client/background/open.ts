@@ -1,9 +1,11 @@
 import os from 'node:os';
 import path from 'node:path';
+import type { WorkerOptions } from 'node:worker_threads';
 import { Worker } from 'node:worker_threads';
 import type { ClusterConfig } from '../../simulation/engine/config';
 import { ForeignJournal } from '../../simulation/engine/journal/foreign';
 import type { Fence } from '../../simulation/engine/listeners/lock';
+import { isExecutable, readShippedFile } from '../../simulation/engine/listeners/shipped-files';
 import type { FromSimulation } from './messages';
 import { RemoteSimulation } from './remote-simulation';
 import { SimulationEnded, toSimulationEnded } from './simulation-ended';
@@ -52,6 +54,12 @@ export const defaultMemoryLimit = (): number => {
   return Math.min(most, Math.max(1_024, Math.floor(os.totalmem() / 2 ** 21)));
 };
 
+/** The executable has no file to start a thread from, so it passes the text of a script that loads the same parts. */
+function startThread(program: string, options: WorkerOptions): Worker {
+  if (!isExecutable) return new Worker(program, options);
+  return new Worker(String(readShippedFile('executable-thread.js')), { ...options, eval: true });
+}
+
 /** Opens a simulation in a worker thread, whose script lies beside this bundle. */
 export function openInBackground(
   options: BackgroundOptions,
@@ -60,7 +68,7 @@ export function openInBackground(
 ): Promise<RemoteSimulation> {
   return new Promise((resolve, reject) => {
     const limit = options.memory ?? defaultMemoryLimit();
-    const worker = new Worker(program, { workerData: options, resourceLimits: { maxOldGenerationSizeMb: limit } });
+    const worker = startThread(program, { workerData: options, resourceLimits: { maxOldGenerationSizeMb: limit } });
     const kept = options.file !== undefined;
     let simulation: RemoteSimulation | undefined;
     let failure: Error | undefined;

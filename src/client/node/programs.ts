@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { attempt } from '../../api/errors';
+import { isExecutable } from '../../simulation/engine/listeners/shipped-files';
 
 const isWindows = process.platform === 'win32';
 const outerQuotes = /^"|"$/g;
@@ -19,12 +20,13 @@ const listProgramFolders = (env: NodeJS.ProcessEnv): string[] =>
 
 /**
  * Returns the options that start a program in Node's own folder. Windows looks for a program in the current folder
- * first, and version managers read their settings there.
+ * first, and version managers read their settings there. The executable may itself lie among a stranger's files, so it
+ * takes the root folder.
  */
 export function isolatedOptions(env: NodeJS.ProcessEnv = process.env) {
   const folders = listProgramFolders(env).join(path.delimiter);
   return {
-    cwd: path.dirname(process.execPath),
+    cwd: isExecutable ? path.parse(process.execPath).root : path.dirname(process.execPath),
     env: { ...env, [findPathKey(env)]: folders || undefined },
     windowsHide: true,
   };

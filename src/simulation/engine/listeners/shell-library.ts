@@ -1,6 +1,4 @@
 import { once } from 'node:events';
-import { existsSync, readFileSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { promisify } from 'node:util';
@@ -9,6 +7,7 @@ import { Worker } from 'node:worker_threads';
 import { gunzip, gunzipSync } from 'node:zlib';
 import type { LibraryFactory } from '../../unix/library/library';
 import { provideShellLibrary, readyShellLibrary } from '../../unix/library/library';
+import { isShippedFile, readShippedFile } from './shipped-files';
 
 const libraryFile = path.join(__dirname, 'just-bash.js.gz');
 
@@ -19,13 +18,13 @@ export function useShellLibrary(): void {
 
 export function loadShellFactory(): LibraryFactory {
   // If the library isn't a separate file, as in bundles that build.mjs didn't make, use the bundled copy.
-  if (!existsSync(libraryFile)) return require('../../../../node_modules/.cache/swarmscope/just-bash.cjs');
+  if (!isShippedFile(libraryFile)) return require('../../../../node_modules/.cache/swarmscope/just-bash.cjs');
   try {
     // The standalone program's `require` can load gzipped modules, and uses V8's code cache.
     return withInterpreters(require('./just-bash.js'));
   } catch (error) {
     if ((error as { code?: string }).code !== 'MODULE_NOT_FOUND') throw error;
-    return factoryOf(new Script(sourceOf(gunzipSync(readFileSync(libraryFile))), { filename: libraryFile }));
+    return factoryOf(new Script(sourceOf(gunzipSync(readShippedFile(libraryFile))), { filename: libraryFile }));
   }
 }
 
@@ -40,7 +39,7 @@ function factoryOf(script: Script): LibraryFactory {
 /** Adds the language interpreters to the shell library lazily, since few swarms need them. */
 const withInterpreters = (factory: LibraryFactory): LibraryFactory =>
   Object.assign(factory, {
-    interpreters: () => gunzipSync(readFileSync(path.join(__dirname, 'interpreters.js.gz'))).toString('utf8'),
+    interpreters: () => gunzipSync(readShippedFile(path.join(__dirname, 'interpreters.js.gz'))).toString('utf8'),
   });
 
 /**
@@ -49,10 +48,9 @@ const withInterpreters = (factory: LibraryFactory): LibraryFactory =>
  */
 export async function loadShellLibrary(file = libraryFile): Promise<void> {
   useShellLibrary();
-  const packed = await readFile(file).catch(() => undefined);
   // If the shell library isn't a separate file, there is nothing to preload: the first script loads it.
-  if (packed === undefined) return;
-  const source = sourceOf(await promisify(gunzip)(packed));
+  if (!isShippedFile(file)) return;
+  const source = sourceOf(await promisify(gunzip)(readShippedFile(file)));
   const script = new Script(source, { filename: file, cachedData: await compiled(source) });
   await setImmediate();
   const factory = factoryOf(script);

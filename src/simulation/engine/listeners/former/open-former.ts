@@ -1,8 +1,8 @@
-import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { Script } from 'node:vm';
 import { gunzipSync } from 'node:zlib';
+import { isShippedFile, readShippedFile } from '../shipped-files';
 import type { FrozenModule } from './frozen';
 import { formerOpener } from './frozen';
 
@@ -11,8 +11,8 @@ const name = 'format-1.cjs.gz';
 function load(): FrozenModule {
   // The earlier release's packed simulation is in this file's folder, or in its subfolder `former`.
   const file =
-    [name, path.join('former', name)].map((candidate) => path.join(__dirname, candidate)).find(fs.existsSync) ?? name;
-  const source = gunzipSync(fs.readFileSync(file)).toString('utf8');
+    [name, path.join('former', name)].map((candidate) => path.join(__dirname, candidate)).find(isShippedFile) ?? name;
+  const source = gunzipSync(readShippedFile(file)).toString('utf8');
   return new Script(`(function (module, exports, require) {${source}\n})`, { filename: name }).runInThisContext();
 }
 

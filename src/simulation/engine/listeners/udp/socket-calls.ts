@@ -1,6 +1,7 @@
 import { createRequire } from 'node:module';
 import { once } from 'es-toolkit/function';
 import type * as Koffi from 'koffi';
+import { isExecutable } from '../shipped-files';
 
 /** A C type with a known size and layout. */
 export type CType = ReturnType<typeof Koffi.struct>;
@@ -30,6 +31,9 @@ export const socketCalls = once(load);
 
 function load(): SocketCalls | undefined {
   if (process.platform !== 'linux' || !processors.includes(process.arch)) return undefined;
+  // The executable may lie in a shared folder, so it loads nothing from beside itself.
+  if (isExecutable) return undefined;
+
   let koffi: typeof Koffi;
   try {
     // koffi isn't bundled, because it contains platform-specific binaries.
