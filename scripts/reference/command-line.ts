@@ -38,7 +38,7 @@ export function commandLine(): string[] {
   const rows = all.map(([name, { summary }]) => [linkTo(`swarmscope ${name}`), fromPlainText(summary)]);
 
   return [
-    '`swarmscope COMMAND --help` prints the same options in your terminal, and `swarmscope --version` prints the version. [The guides](../README.md) have examples.',
+    '`swarmscope COMMAND --help` prints the same options in your terminal, `swarmscope --version` prints the version, and `swarmscope --licenses` the licences of the software inside. [The guides](../README.md) have examples.',
     table(['command', 'purpose'], rows),
     '## Exit statuses',
     'These are the usual meanings, and the sections below add the details. `swarmscope sh` exits with the status of its script.',

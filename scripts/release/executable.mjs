@@ -1,5 +1,5 @@
 // Puts the built program and a copy of the running Node into one file, with Node's own --build-sea.
-//   node scripts/release/executable.mjs         -> out/release/swarmscope-VERSION-SYSTEM-PROCESSOR
+//   node scripts/release/executable.mjs   writes out/release/swarmscope-VERSION-SYSTEM-PROCESSOR, and prints its path
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -72,4 +72,8 @@ export async function buildExecutable(file) {
   }
 }
 
-if (import.meta.main) await buildExecutable(path.join(root, 'out/release', executableName));
+if (import.meta.main) {
+  const file = path.join(root, 'out/release', executableName);
+  await buildExecutable(file);
+  console.log(file);
+}

@@ -40,7 +40,9 @@ fs.copyFileSync(path.join(root, 'out/swarmscope.vsix'), path.join(folder, `${nam
 const inExtension = listPackages('The extension contains at most these packages:');
 
 await need(npm(['pack', '--silent', '--pack-destination', folder]));
-const inCommand = listPackages(`The command contains these packages, and its executable also Node.js ${process.version}:`);
+const inCommand = listPackages(
+  `The command contains these packages, and its executable also Node.js ${process.version}:`,
+);
 fs.writeFileSync(path.join(folder, 'packages.txt'), `${inCommand}\n${inExtension}`);
 
 const made = [`${name}-${version}.tgz`, `${name}-${version}.vsix`, 'packages.txt'];

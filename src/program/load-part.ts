@@ -14,7 +14,8 @@ interface CachedCode {
   readonly code: Buffer;
 }
 
-const folder = path.join(__dirname, 'program');
+/** The executable's parts have paths below its own, where no real file can lie. */
+const folder = isExecutable ? process.execPath : path.join(__dirname, 'program');
 const opening = Buffer.from('(function (exports, require, module, __filename, __dirname) {');
 const closing = Buffer.from('\n})');
 
