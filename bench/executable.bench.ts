@@ -1,12 +1,14 @@
-/** Starts the single executable and the package's script in turns. The goal is a ratio of at most 1. */
+/**
+ * Starts the single executable and the package's script in turns, and takes the least time of each. The goal is a ratio
+ * of at most 1.
+ */
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { median } from 'es-toolkit/math';
 import type { Result } from './result';
 
-const rounds = 41;
+const rounds = 11;
 const commands = [['--version'], ['check', 'stack.yml'], ['plan', 'stack.yml']];
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'executable-'));
@@ -21,7 +23,6 @@ function time(program: string, args: readonly string[]): number {
 }
 
 export default function bench(): Result[] {
-  execFileSync(process.execPath, ['build.mjs', '--production', '--program', '--quiet']);
   const executable = execFileSync(process.execPath, ['scripts/release/executable.mjs'], { encoding: 'utf8' }).trim();
   // npm installs a link to this file.
   const script = path.resolve('dist/swarmscope.js');
@@ -31,10 +32,10 @@ export default function bench(): Result[] {
     const pairs = Array.from({ length: rounds }, () => ({ ours: time(executable, args), its: time(script, args) }));
     return {
       name: `the executable's ${args[0]}`,
-      value: median(pairs.map(({ ours }) => ours)),
+      value: Math.min(...pairs.map(({ ours }) => ours)),
       unit: 'ms',
       anchor: 'the package',
-      anchorValue: median(pairs.map(({ its }) => its)),
+      anchorValue: Math.min(...pairs.map(({ its }) => its)),
     };
   });
 }
