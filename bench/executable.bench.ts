@@ -1,14 +1,12 @@
-/**
- * Starts the single executable and the package's script in turns, and takes the least time of each. The goal is a ratio
- * of at most 1.
- */
+/** Starts the single executable and the package's script in turns. The goal is a ratio of at most 1. */
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { median } from 'es-toolkit/math';
 import type { Result } from './result';
 
-const rounds = 11;
+const rounds = 31;
 const commands = [['--version'], ['check', 'stack.yml'], ['plan', 'stack.yml']];
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'executable-'));
@@ -32,10 +30,10 @@ export default function bench(): Result[] {
     const pairs = Array.from({ length: rounds }, () => ({ ours: time(executable, args), its: time(script, args) }));
     return {
       name: `the executable's ${args[0]}`,
-      value: Math.min(...pairs.map(({ ours }) => ours)),
+      value: median(pairs.map(({ ours }) => ours)),
       unit: 'ms',
       anchor: 'the package',
-      anchorValue: Math.min(...pairs.map(({ its }) => its)),
+      anchorValue: median(pairs.map(({ its }) => its)),
     };
   });
 }
