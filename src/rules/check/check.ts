@@ -21,6 +21,7 @@ import type { Cause } from '../cause';
 import { causeOf } from '../codes';
 import type { EarlierForm, FileFacts, FileRule } from '../in-files';
 import { causes } from '../list';
+import { dropEffectsOfMisspellings } from '../syntax/misspelt-objects';
 import { isReadable } from '../syntax/refusals';
 import { foldSlips } from '../syntax/slips';
 import { Report } from './report';
@@ -98,6 +99,27 @@ export interface StackProblems {
 /** Returns the problems of each stack that isn't a neighbour. Yields after each rule. */
 export function* checkEachStack(
   stacks: readonly StackToCheck[],
+  options: CheckOptions = {},
+): Generator<void, StackProblems[]> {
+  const checked = stacks.filter(isChecked);
+  const results: StackProblems[] = [];
+
+  for (const [index, result] of (yield* runRules(stacks, options)).entries()) {
+    const own = checked[index]!;
+    function* checkInItsPlace(stack: LoadedStack) {
+      const changed = stacks.map((one) => (one === own ? { ...one, stack } : { ...one, isNeighbour: true }));
+      return (yield* runRules(changed, options)).flatMap(({ problems }) => problems);
+    }
+    const problems = yield* dropEffectsOfMisspellings(own.stack, result.problems, checkInItsPlace);
+    results.push({ ...result, problems });
+  }
+  return results;
+}
+
+const isChecked = ({ stack, isNeighbour }: StackToCheck): boolean => stack.sources.length > 0 && !isNeighbour;
+
+function* runRules(
+  stacks: readonly StackToCheck[],
   {
     cluster,
     contents = new Map(),
@@ -111,7 +133,7 @@ export function* checkEachStack(
     isOneNodeStated = false,
     meantAbsent,
     absentMounts,
-  }: CheckOptions = {},
+  }: CheckOptions,
 ): Generator<void, StackProblems[]> {
   // A task that the newest engine refuses would fail on its node.
   const release = chosen ?? findNewestEngine(cluster) ?? defaultProfile;
@@ -134,16 +156,10 @@ export function* checkEachStack(
   const ignored = new Set(ignore.flatMap(silencedCodes));
   const results: StackProblems[] = [];
   for (const [index, view] of views.entries()) {
-    const {
-      shownName = view.name ?? '',
-      dotEnv,
-      loadsDotEnv,
-      isOwnDeployment,
-      isBaseAssumed = false,
-      isNeighbour,
-    } = stacks[index]!;
-    if (view.loaded.sources.length === 0 || isNeighbour) continue;
+    const stack = stacks[index]!;
+    if (!isChecked(stack)) continue;
 
+    const { shownName = view.name ?? '', dotEnv, loadsDotEnv, isOwnDeployment, isBaseAssumed = false } = stack;
     const facts: FileFacts = {
       view,
       names: new StackNames(view),

@@ -58,6 +58,17 @@ export const tables = [
   table(
     inProject(badValue),
     [
+      'a size has a wrong unit',
+      web({ image: 'nginx', deploy: { resources: { limits: { memory: '512mbs' } } } }),
+      /can’t read the size "512mbs".*Change to "512M"/s,
+    ],
+    ['it is the unit of Kubernetes', limits({ memory: '2Gi' }), 'Change to "2G"'],
+    ['it starts like no unit', limits({ memory: '512xb' }), 'NO FIX'],
+    ['Docker knows it', limits({ memory: '512mb' })],
+  ),
+  table(
+    inProject(badValue),
+    [
       'a mount has an empty part beside an unset variable',
       web({ image: 'nginx', volumes: ['$DATA::/data'] }),
       'failure at $DATA::/data',

@@ -1,4 +1,5 @@
 import type { Fix } from '../../problems/fix';
+import { changeTo } from '../../stack/checks/change-to';
 import { isComposeOnlyForm } from '../../stack/checks/compose-only';
 import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
@@ -7,6 +8,7 @@ import type { LoadProblem } from '../../stack/compose/load';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { markSafe, replacementFix } from '../../stack/fixes/fix';
 import { retypeValue } from '../../stack/fixes/retype';
+import { readSize } from '../../stack/fixes/translations';
 import { writtenText } from '../../stack/fixes/yaml/outline';
 import type { SchemaError } from '../../stack/schema/validate';
 import { fieldName } from '../../stack/schema/validate';
@@ -39,7 +41,26 @@ function checkValues({ view }: FileFacts, report: Report): void {
     if (schema && schema.kind !== 'oneOf' && schema.kind !== 'unknown') reportSchema(view, report, schema);
 
   for (const problem of listRefusals(view, 'value'))
-    if (!dependsOnVariable(problem)) report.add(view, problem.path, 'failure', say('{0}', problem.message));
+    if (!dependsOnVariable(problem)) reportValue(view, report, problem);
+}
+
+const sizeKeys: ReadonlySet<unknown> = new Set(['memory', 'required_bytes', 'limit_bytes']);
+const sizeWithLongUnit = /^([\d.]+) *([kmgt])[a-z]+$/i;
+/** Docker lists all errors of an object with the first one. Each of them is a problem of its own here. */
+const listOfErrors = /^decoding failed.*\n\n(.*)[\s\S]*/;
+
+function reportValue(view: StackView, report: Report, { path, message, file }: LoadProblem): void {
+  const value = valueAt(file.value, path);
+  if (!sizeKeys.has(path.at(-1)) || typeof value !== 'string') {
+    report.add(view, path, 'failure', say('{0}', message.replace(listOfErrors, '$1')));
+    return;
+  }
+
+  const [, amount, unit = ''] = sizeWithLongUnit.exec(value) ?? [];
+  const meant = `${amount}${unit.toUpperCase()}`;
+  const fixes = readSize(meant) === undefined ? [] : [changeTo(view, path, meant)];
+  const advice = say('Docker can’t read the size "{0}". Write a number and a unit, such as 512M or 1.5G.', value);
+  report.add(view, path, 'failure', advice, { fixes });
 }
 
 /** A variable may complete a size or a number. The quotes of a command and the colons of a mount are the file's own. */

@@ -1,5 +1,6 @@
 import { closestSpelling } from '../../formats/spelling';
 import type { Fix } from '../../problems/fix';
+import type { FileProblem } from '../../stack/checks/file-problem';
 import { say } from '../../stack/checks/file-problem';
 import type { StackView } from '../../stack/checks/stack-view';
 import { hasUnknownPart } from '../../stack/compose/unknown';
@@ -95,6 +96,10 @@ function reportUndeclared(report: Report, section: Section, name: string, place:
   const part = offset < 0 ? undefined : { offset, length: name.length };
   report.add(view, path, 'failure', messageOf(section, name), { part, fixes: [...corrections, declare], key: !part });
 }
+
+/** Returns the fix that corrects an undeclared name, if a declared one is close to it. The last fix always declares it. */
+export const findRespelling = ({ code, fixes }: FileProblem): Fix | undefined =>
+  code === undeclaredObject.code && fixes.length > 1 ? fixes[0] : undefined;
 
 function respellFixes({ view, path }: Place, name: string, declared: readonly string[]): Fix[] {
   const meant = closestSpelling(name, declared);

@@ -4,6 +4,7 @@ import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
 import type { Line } from './excerpt';
 import { findParents, indentOf, isItem, keyOf } from './excerpt';
+import { listClosedForms } from './open-marks';
 import { pairLists } from './reading';
 
 export interface Rewrite {
@@ -73,6 +74,7 @@ export function listRewrites(lines: readonly Line[], index: number, step: number
   const isPair = pairLists.has(findParentKey(lines, index));
 
   return [
+    ...closeMark(text),
     ...listColumns(lines, index, step).flatMap((column) => moveToColumn(lines, index, column)),
     ...(isPair ? repunctuate(text, colonInPair) : []),
     ...repunctuate(text, tightDash),
@@ -133,6 +135,14 @@ function repunctuate(old: string, { pattern, replacement, message, title }: Punc
     return { text: text.trimEnd(), size: 1, message, title };
   });
 }
+
+const closeMark = (old: string): Rewrite[] =>
+  listClosedForms(old).map(({ closer, text }) => ({
+    text,
+    size: 1,
+    message: say('This line lacks a closing {0}', closer),
+    title: say('Add the closing {0}', closer),
+  }));
 
 /** A lost dash may have left its spaces behind, and a stray one may stand in place of the indentation. */
 function changeDash(old: string): Rewrite[] {

@@ -15,6 +15,7 @@ import { isMap } from '../../yaml/values';
 import { fileFix } from '../fix';
 import type { Line } from './excerpt';
 import { cutExcerpt, findParents, indentOf, isItem, keyOf, lineAt } from './excerpt';
+import { isLeftOpen } from './open-marks';
 import type { Reading } from './reading';
 import { isServiceKey, joinLines, readExcerpt } from './reading';
 import type { Rewrite } from './rewrites';
@@ -119,7 +120,10 @@ function* findBestRewrite(scene: Scene): Generator<void, Attempt | undefined> {
 function listSuspects({ lines, errorIndex }: Scene): number[] {
   const parents = findParents(lines, errorIndex - 1).map((line) => lines.indexOf(line));
   const near = [errorIndex, errorIndex + 1, errorIndex - 1, errorIndex - 2];
-  return [...new Set([...near, ...parents, ...parents.map((index) => index + 1), 0])].filter((index) => lines[index]);
+  // An open quote goes on up to the next quote, however far that is.
+  const open = lines.slice(0, errorIndex).findLastIndex(({ text }) => isLeftOpen(text));
+  const suspects = [...near, ...parents, ...parents.map((index) => index + 1), 0, open];
+  return [...new Set(suspects)].filter((index) => lines[index]);
 }
 
 const hasFlawOn = ({ flaws }: Reading, line: Line | undefined): boolean =>
