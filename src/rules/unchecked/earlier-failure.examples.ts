@@ -20,6 +20,10 @@ export const tables = [
       { from: {}, to: {}, service: { after: { Precedents: [{ Kind: 'exits', ExitCode: 1 }] } } },
       'fail in the same way',
     ],
+    [
+      'the new spec has nothing of the failed one',
+      { service: { after: { Precedents: [{ Kind: 'exits', ExitCode: 1 }] }, avoidsFailures: true } },
+    ],
     ['the copy’s tasks fail too', { service: { rollout: { tasks: [{ error: 'task: non-zero exit (1)' }] } } }],
   ),
 ];

@@ -29,6 +29,8 @@ export interface TrialService extends ChangedService {
   readonly isReplaced: boolean;
   /** True if the service has a failing spec, and returns to an earlier one that isn't known to fail. */
   readonly isRevert: boolean;
+  /** True if the service has recovered from its failures, and the new spec brings back nothing that was special to them. */
+  readonly avoidsFailures: boolean;
   /** The tasks of `running` that the change ends. `kept` has the others. */
   readonly stopped: readonly Task[];
   readonly kept: readonly Task[];

@@ -1,4 +1,5 @@
 // Compares each service of a change with its original.
+
 import type { Service, Task, TaskSpec } from '../../../api';
 import { isRolledBack, isRunning } from '../../../observation/observation';
 import type { PlannedRollout } from '../../../observation/rollout';
@@ -12,6 +13,7 @@ import { emptyConfig } from '../../../stack/compose/load';
 import { shortName } from '../../../stack/convert/namespace';
 import type { ChangeContext } from '../../plan/context';
 import type { TriedPart } from '../../plan/services';
+import { avoidsFailures } from './past-failures';
 import type { Course } from './result';
 import type { Baseline } from './touched';
 
@@ -55,6 +57,7 @@ export function triedServices(
         starts: !!rollout && (started.length > 0 || rollout.tasks.some(({ id }) => !old.tasks.has(id))),
         isReplaced: old.services.has(name) && !!rollout && replacesTasks(rollout, old),
         isRevert: isRevert(old.services.get(name), runningSpecs, spec.TaskTemplate),
+        avoidsFailures: avoidsFailures(old.services.get(name)?.Precedents ?? [], runningSpecs, spec.TaskTemplate),
         stopped: running.filter((task) => !isKept(task)),
         kept: running.filter(isKept),
         started,
