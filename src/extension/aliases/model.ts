@@ -1,6 +1,6 @@
 import { findMissingQuietFlag } from '../../terminal/aliases/mistake';
 import type { Shell } from '../../terminal/aliases/shells';
-import { aliasLine, functionLine, ownAliasLines } from '../../terminal/aliases/shells';
+import { aliasLine, ownAliasLines, startupFunctionLine } from '../../terminal/aliases/shells';
 import { dailyAliases } from './daily';
 
 /**
@@ -56,7 +56,7 @@ export function aliasText(names: readonly string[], shell: Shell, own: Readonly<
   const isBuiltIn = (text: string) => daily.some((alias) => alias.text === text);
   const line = (name: string, text: string): string => {
     const body = daily.find((alias) => alias.text === text)?.bodies?.[shell];
-    return body === undefined ? aliasLine(name, text, shell) : functionLine(name, body, shell);
+    return body === undefined ? aliasLine(name, text, shell) : startupFunctionLine(name, body, shell);
   };
   return [
     ...mine.map(([name, text]) => `${isBuiltIn(text) ? line(name, text) : ownAliasLines(name, text, shell)}\n`),

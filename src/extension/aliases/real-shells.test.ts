@@ -52,6 +52,11 @@ describe.each(shells)('%s', (shell, options) => {
     return { lines: stdout.trim().split('\n'), stderr };
   }
 
+  it.skipIf(isMissing)(`a function replaces an earlier alias of its name (needs ${shell})`, () => {
+    const lines = ["alias own0='docker old'", 'source ./aliases', 'own0 web'];
+    expect(run(['docker logs "$1" -t'], lines).lines).toEqual(['<logs><web><-t>']);
+  });
+
   it.skipIf(isMissing)(`an alias gets its arguments, whatever its comment says (needs ${shell})`, async () => {
     const cases = await sample(fc.tuple(fc.constantFrom(...commands), comment));
     const result = run(

@@ -33,7 +33,9 @@ it('aliasLine writes an alias in the syntax of bash, fish and PowerShell', () =>
 });
 
 it('aliasLine writes a function instead of an alias only if the command takes arguments', () => {
-  expect(aliasLine('d', 'docker logs "$1"', 'zsh')).toBe('function d { docker logs "$1"; }');
+  expect(aliasLine('d', 'docker logs "$1"', 'zsh')).toBe(
+    'unalias d 2>/dev/null || true; function d { docker logs "$1"; }',
+  );
   expect(aliasLine('d', 'docker logs "$1"', 'powershell')).toBe('function d { docker logs "$($args[0])" }');
   for (const text of [`docker ps | awk '{print $1}'`, 'awk "{print \\$1}"', 'f() { docker logs "$1"; }; f'])
     expect(aliasLine('d', text, 'bash')).toMatch(/^alias /);
@@ -41,7 +43,9 @@ it('aliasLine writes a function instead of an alias only if the command takes ar
 
 it('an argument outside quotes makes a function too', () => {
   const text = 'docker service scale $1=$2';
-  expect(aliasLine('d', text, 'bash')).toBe('function d { docker service scale $1=$2; }');
+  expect(aliasLine('d', text, 'bash')).toBe(
+    'unalias d 2>/dev/null || true; function d { docker service scale $1=$2; }',
+  );
   expect(aliasLine('d', text, 'fish')).toBe('function d; docker service scale "$argv[1]=$argv[2]"; end');
   expect(aliasLine('d', 'docker logs $@ -f', 'powershell')).toBe('function d { docker logs @args -f }');
   for (const plain of ['echo \\$1', 'echo $HOME $?']) expect(aliasLine('d', plain, 'bash')).toMatch(/^alias /);

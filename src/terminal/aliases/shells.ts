@@ -67,6 +67,12 @@ export function functionLine(name: string, body: string, shell: Shell): string {
   return `function ${name} { ${commands}${end} }`;
 }
 
+/** Returns a function's line for a startup file. In bash and zsh, an alias of that name would hide the function. */
+export function startupFunctionLine(name: string, body: string, shell: Shell): string {
+  const line = functionLine(name, body, shell);
+  return shell === 'bash' || shell === 'zsh' ? `unalias ${name} 2>/dev/null || true; ${line}` : line;
+}
+
 /**
  * Converts an alias's text for the Swarm terminal. If the arguments only come at the end, it stays a plain alias, so
  * that Tab still completes them.
@@ -103,7 +109,7 @@ export function ownAliasLines(name: string, text: string, shell: Shell): string 
  * is in bash syntax.
  */
 export function aliasLine(name: string, text: string, shell: Shell): string {
-  if (takesArguments(text)) return functionLine(name, bodyFor(text, shell), shell);
+  if (takesArguments(text)) return startupFunctionLine(name, bodyFor(text, shell), shell);
   // Fish and PowerShell each have their own syntax for `eval`, and `docker-machine env` needs `--shell` to print for
   // them.
   const evaluated = /^eval "?\$\((.*)\)"?$/
