@@ -9,7 +9,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { hostSupported, installHost, installVsix, startServer } from '../../test/host/host.mjs';
+import { hostSupported, installHost, installVsix, listWorkingBuiltIn, startServer } from '../../test/host/host.mjs';
 import { node, root } from '../lib.mjs';
 import { downloadDesktop, findDesktop, hasDisplay } from '../test/desktop.mjs';
 import { canCompile } from '../test/needs.mjs';
@@ -73,6 +73,7 @@ async function serve() {
     extensionsDir,
     tmpDir,
     keepSettings: true,
+    builtIn: listWorkingBuiltIn(),
     port: Number(options.port),
     // The server has its own home folder, so DOCKER_CONFIG keeps the user's Docker contexts available.
     env: { ...firstLook, DOCKER_CONFIG: process.env.DOCKER_CONFIG ?? path.join(os.homedir(), '.docker') },

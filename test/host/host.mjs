@@ -70,6 +70,13 @@ function freePort(port = 0) {
   });
 }
 
+/** Lists VS Code's own extensions without those that need TypeScript, which this build lacks. */
+export const listWorkingBuiltIn = () =>
+  fs
+    .readdirSync(path.join(hostDir, 'vscode/extensions'), { withFileTypes: true })
+    .flatMap((entry) => (entry.isDirectory() ? entry.name : []))
+    .filter((name) => name !== 'html-language-features' && name !== 'typescript-language-features');
+
 /** Makes a folder with links to some of VS Code's own extensions, unless an earlier start has made it. */
 function linkBuiltIn(names, dataDir) {
   const folder = path.join(dataDir, 'built-in');
