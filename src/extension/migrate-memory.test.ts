@@ -58,3 +58,15 @@ it('the typed values that all files shared go to the simulated stacks, and never
   await rememberAnswers(context, { stacks: ['shop'] });
   expect(await readAnswers(context)).toEqual({ sources, files: [], stacks: ['shop'] });
 });
+
+it('the choice of variables outlasts the secret storage, and a typed value is kept only there', async () => {
+  const state = {};
+  const source = { projectFiles: ['file:///shop/prod.env'], values: { DB_PASSWORD: 'Zq7xKv9w' } };
+  const { context } = contextWith(state);
+  await rememberAnswers(context, { sources: { shop: source } });
+  expect((await readAnswers(context)).sources).toEqual({ shop: source });
+
+  const forgetful = { ...(context as object), secrets: { get: async () => undefined } } as never;
+  expect((await readAnswers(forgetful)).sources).toEqual({ shop: { ...source, values: {} } });
+  expect(JSON.stringify(state)).not.toContain('Zq7xKv9w');
+});

@@ -1,3 +1,4 @@
+import { mapValues } from 'es-toolkit/object';
 import type { ExtensionContext } from 'vscode';
 import { migrateSources } from '../migrate-memory';
 
@@ -23,14 +24,19 @@ export interface Answers {
 
 const keyOf = ({ storageUri }: ExtensionContext) => `swarmscope.answers ${storageUri ?? ''}`;
 
+const choicesKey = 'swarmscope.choices';
+
 export async function readAnswers(context: ExtensionContext): Promise<Answers> {
-  const text = (await context.secrets.get(keyOf(context))) ?? '{}';
-  const stored: Partial<Answers> = JSON.parse(text);
+  const text = await context.secrets.get(keyOf(context));
+  const stored: Partial<Answers> = text ? JSON.parse(text) : (context.workspaceState.get(choicesKey) ?? {});
   const { files = [], stacks = [] } = stored;
   return { sources: migrateSources(stored, context.workspaceState), files, stacks };
 }
 
-/** Saves answers in the editor's encrypted secret storage, because they may include passwords. */
+/**
+ * Saves answers in the editor's encrypted secret storage, because they may include passwords. An editor without a key
+ * ring forgets that storage when it closes, so the workspace's state keeps all but the typed values.
+ */
 export async function rememberAnswers(context: ExtensionContext, more: Partial<Answers>): Promise<void> {
   const before = await readAnswers(context);
   const all: Answers = {
@@ -39,4 +45,7 @@ export async function rememberAnswers(context: ExtensionContext, more: Partial<A
     stacks: [...new Set([...before.stacks, ...(more.stacks ?? [])])],
   };
   await context.secrets.store(keyOf(context), JSON.stringify(all));
+
+  const sources = mapValues(all.sources, (source) => ({ ...source, values: {} }));
+  await context.workspaceState.update(choicesKey, { ...all, sources });
 }
