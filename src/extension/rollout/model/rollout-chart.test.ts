@@ -47,6 +47,16 @@ describe('the rollout chart', () => {
     expect(sortByReplacement(rows).map(({ slot }) => slot)).toEqual(['3', '1', '2']);
   });
 
+  it('a failure counts if the engine has paused the update for it, however late', () => {
+    const tasks = [old(1, 0, 200), fresh(1, 400, 9_000)];
+    const countBlaming = (id: string) => {
+      const message = `update paused due to failure or early termination of task ${id}`;
+      const updates = [{ at: 9_000, state: 'paused' as const, message }];
+      return chartOf({ tasks, updates, end: 9_000, live: false }, undefined).failures;
+    };
+    expect([countBlaming('new-1'), countBlaming('another')]).toEqual([[9_000], []]);
+  });
+
   it("ORCH-90: the rollout chart counts a new task's failure only within the monitor period", () => {
     const tasks = [old(1, 0, 200), fresh(1, 400, 1_400), old(2, 500, 700), fresh(2, 900, 9_000)];
     const rolloutChart = (MaxFailureRatio: number) =>

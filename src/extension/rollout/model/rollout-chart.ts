@@ -91,7 +91,11 @@ export function chartOf(history: UpdateHistory, config: UpdateConfig | undefined
   const { end, live, updates } = history;
   const watch = milliseconds(config?.Monitor) || defaultMonitor;
   const delay = milliseconds(config?.Delay);
-  const bars = history.tasks.map((task) => ({ slot: String(task.slot), bar: barOf(task, end, watch, delay) }));
+  const bars = history.tasks.map((task) => ({
+    id: task.id,
+    slot: String(task.slot),
+    bar: barOf(task, end, watch, delay),
+  }));
   const rows = new Map<string, Bar[]>();
   for (const { slot, bar } of bars) {
     const row = rows.get(slot);
@@ -101,10 +105,7 @@ export function chartOf(history: UpdateHistory, config: UpdateConfig | undefined
   const all = bars.map(({ bar }) => bar);
   const running = runningOf(all, end);
   const before = history.tasks.filter(({ states: [first] }) => first?.at === 0 && first.state === 'running').length;
-  const failures = all
-    .filter((bar) => bar.fresh && bar.failed !== undefined && bar.failed <= (bar.watched ?? Number.POSITIVE_INFINITY))
-    .map((bar) => bar.failed!)
-    .sort((a, b) => a - b);
+  const failures = bars.flatMap(({ id, bar }) => findCountedFailure(id, bar, updates) ?? []).sort((a, b) => a - b);
   const dirty = [...rows.values()].filter((row) => row.some((bar) => !bar.fresh && bar.spans[0]?.from === 0)).length;
   const counted = (config?.FailureAction ?? 'pause') !== 'continue';
   const last = updates.at(-1);
@@ -125,6 +126,15 @@ export function chartOf(history: UpdateHistory, config: UpdateConfig | undefined
     outcome: last?.state ?? 'nothing',
     message: last?.message ?? '',
   };
+}
+
+/** Returns the time of a task's failure, if it counts against the update. The engine's own word beats our clock. */
+function findCountedFailure(id: string, bar: Bar, updates: UpdateHistory['updates']): number | undefined {
+  const { fresh, failed, watched = Number.POSITIVE_INFINITY } = bar;
+  const blame = updates.find(({ message }) => message.endsWith(` ${id}`));
+  if (blame) return Math.min(failed ?? blame.at, blame.at);
+
+  return fresh && failed !== undefined && failed <= watched ? failed : undefined;
 }
 
 const byName = new Intl.Collator('en', { numeric: true });
