@@ -23,7 +23,7 @@ export function editorCommands(): string[] {
   const withKeys = Object.values<Command>(commands).filter(({ key }) => key);
 
   return [
-    'Press F1 and type `Swarmscope` to see the commands in the palette. It shows only those that apply at the moment: for example, you can’t cause faults in a real swarm. Commands that aren’t in the palette appear as buttons, in context menus, or in lists such as *Break Something…*.',
+    'Press F1 and type `Swarmscope` to see the commands in the palette. It shows only those that apply at the moment: for example, you can’t cause faults in a real swarm. While the swarm is empty, lists such as *Break Something…* stand for their commands. The few that are never in the palette appear as buttons or in context menus.',
     'Use a command’s ID to bind a key to it, or to call it from another extension. [The guide to the editor](../editor.md) has examples.',
     '## Keys',
     'In a view or tab of Swarmscope, press Ctrl+K, release it, and then press the letter. On a Mac, use Cmd+K.',

@@ -153,7 +153,7 @@ async function manageSecrets(workbench, step) {
       drain: 'Drain Node',
       plan: 'Plan Stack',
       diagnose: 'Diagnose This Swarm',
-      rotate: 'Rotate Secret',
+      'rotate secret': 'Rotate Secret',
       rebalance: 'Rebalance Tasks',
     };
     // The palette sorts by name, so VS Code's own Redo and Preferences come before all of ours.

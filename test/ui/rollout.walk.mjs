@@ -14,7 +14,7 @@ export default async function walk(workbench, step) {
     await workbench.row('Nodes', 'swarm-1');
     await makeWeb(workbench);
     await workbench.clearNotifications();
-    await workbench.rowMenu('Services', 'web', 'Plan or Watch Rolling Update');
+    await workbench.rowMenu('Services', 'web', 'Watch or Plan Rolling Update');
     await shows('.verdict', /Done after .* the number of running tasks drops from 3 to 2/);
     await workbench.shot('plan');
   });

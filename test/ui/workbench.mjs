@@ -624,6 +624,14 @@ export class Workbench {
     return titles.map((title) => title.replace(/\s+/g, ' ').trim());
   }
 
+  /** Returns the title of the first command in the open palette, once the list has followed the typed text. */
+  async firstCommand() {
+    // The palette filters its commands between two frames.
+    await this.page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+    const title = await this.quick.locator('.monaco-list-row[data-index="0"] .label-name').first().innerText();
+    return title.replace(/\s+/g, ' ').trim();
+  }
+
   /** Waits for an input box or quick pick with this text in its title, prompt or placeholder. */
   async question(text, timeout) {
     const inText = this.quick.filter({ hasText: pattern(text) });

@@ -16,6 +16,7 @@ import { throwUnlessComplete } from './change-texts';
 import type { CommandInput } from './command';
 import { actOnEach, commandTargets, joinObjectNames } from './command';
 import { runChange, sendWrite } from './confirm-write';
+import { isOwnNetwork } from './what-fits';
 
 /** Replaces the simulation with a new one from the current settings. It asks only if the present swarm would be lost. */
 export async function startOver(app: App, input: CommandInput): Promise<boolean> {
@@ -69,14 +70,15 @@ export async function initSwarm(app: App, input: CommandInput): Promise<string |
   });
 }
 
-const dockersNetworks = new Set(['bridge', 'host', 'none', 'docker_gwbridge']);
-
 /** Runs `docker network rm`. The engine's refusal names a service only by its ID, so a user gets the names first. */
 export async function removeNetwork(app: App, input: CommandInput): Promise<{ network: string } | undefined> {
   const client = app.session.clientForCommand();
   const { networks, services } = app.model.objects;
   const used = new Set(services.values().flatMap((service) => attachmentsOf(service).map(({ Target }) => Target)));
-  const fits = ({ id, name }: RowObject) => !dockersNetworks.has(name) && !networks.get(id)?.Ingress && !used.has(id);
+  const fits = ({ id }: RowObject) => {
+    const network = networks.get(id);
+    return network !== undefined && isOwnNetwork(network) && !used.has(id);
+  };
   const none = t('Each network is in use, or is one of Docker’s own.');
   const objects = await commandTargets(app, 'network', input, { fits, none });
   if (!objects) return undefined;

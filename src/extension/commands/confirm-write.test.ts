@@ -437,7 +437,7 @@ const pair = (tag: string) => `a: {image: "nginx:${tag}"}, b: {image: "nginx:${t
 
 it('a deployment checks all its services before the first write, and names what it sent if it stops later', async () => {
   await eventsOf(deployFile('two', pair('1.27')), accept);
-  expect(editor.detail).toMatch(/^On the real swarm prod: .*\(Files: shop\.yml\)\n/);
+  expect(editor.detail).toMatch(/^On the real swarm prod: .*\nFiles: shop\.yml\n/);
   const rival = labels('services', 'two_b');
   expect(await eventsOf(deployFile('two', pair('1.28')), acceptAfter(rival))).toEqual(stopped);
 

@@ -11,7 +11,7 @@ import type { Write } from '../../trials/run/prepared/prepare';
 import { serviceContainerSpec } from '../../views/model/forms/service-settings';
 import { t } from '../../views/model/l10n';
 import { mapRollbackUsers } from '../../views/model/rollback';
-import { usersByName, usersText } from '../../views/model/rows/data-rows';
+import { pathInContainer, usersByName, usersText, usesOf } from '../../views/model/rows/data-rows';
 import type { DataType, RowObject } from '../../views/model/rows/rows';
 import type { App } from '../app';
 import type { ContentForm, ContentKind } from '../forms/content';
@@ -21,12 +21,14 @@ import { updateCommand } from '../forms/service-command';
 import { serviceLists } from '../forms/service-lists';
 import { endCommand, showsSteps } from '../ui/ending';
 import { quickInput } from '../wizard/quick-input';
+import type { WizardOptions } from '../wizard/wizard';
 import { runWizard } from '../wizard/wizard';
 import { trackChange } from './change-service';
 import type { Command, CommandInput } from './command';
 import { actOnEach, commandTarget, commandTargets, formTitle, joinObjectNames } from './command';
 import type { AfterWrite } from './confirm-write';
 import { revertWrite, sendWrite } from './confirm-write';
+import { anyTarget } from './inspect';
 import type { SendOptions } from './send-service';
 import { sendService } from './send-service';
 import { serviceChoices } from './what-fits';
@@ -46,10 +48,24 @@ async function takenNames({ model }: App, type: DataType): Promise<string[]> {
   return model.data.named(type).map(({ name }) => name);
 }
 
-/** Waits for a form, then opens the view that lists the new object. */
-async function thenRevealData<T>(form: Promise<T | undefined>): Promise<T | undefined> {
-  const made = await form;
-  if (made) await vscode.commands.executeCommand('swarmscope.data.focus');
+/** Runs a form that creates an object, and then brings the object's row into sight. */
+async function createAndReveal<Form extends { readonly name: string }, Made>(
+  app: App,
+  type: DataType,
+  wizard: WizardOptions<Form, Made | undefined>,
+): Promise<Made | undefined> {
+  let name = '';
+  const finish = (form: Form) => {
+    name = form.name;
+    return wizard.finish(form);
+  };
+  const made = await runWizard(quickInput, { ...wizard, finish });
+
+  // Another client may have removed the object again.
+  if (made)
+    vscode.commands
+      .executeCommand('swarmscope.revealRow', { type, id: name })
+      .then(undefined, (error) => app.log.warn(String(error)));
   return made;
 }
 
@@ -64,21 +80,19 @@ const create = (kind: ContentKind) => async (app: App, input: CommandInput) => {
     return sendWrite(app, client, confirmation, (to) => to[`${kind}s`].create(spec));
   };
   if (input.form) return finish(contentFormOf(input.form, ''));
-  return thenRevealData(
-    runWizard(quickInput, {
-      title: formTitle(app, kind === 'secret' ? t('Create Secret') : t('Create Config')),
-      state: contentFormOf({}, ''),
-      questions: [
-        nameQuestion<ContentForm>(
-          await takenNames(app, kind),
-          t('Name that services use to refer to the secret or config'),
-        ),
-        ...contentQuestions(kind),
-      ],
-      command: (form) => contentCommand(kind, form),
-      finish,
-    }),
-  );
+  return createAndReveal(app, kind, {
+    title: formTitle(app, kind === 'secret' ? t('Create Secret') : t('Create Config')),
+    state: contentFormOf({}, ''),
+    questions: [
+      nameQuestion<ContentForm>(
+        await takenNames(app, kind),
+        t('Name that services use to refer to the secret or config'),
+      ),
+      ...contentQuestions(kind),
+    ],
+    command: (form) => contentCommand(kind, form),
+    finish,
+  });
 };
 
 /** Runs `docker volume create` on the connected node. Shows a form, or takes `{ name }`. */
@@ -91,15 +105,13 @@ async function createVolume(app: App, input: CommandInput) {
     'Name of the volume on {0}. Any other node creates its own volume when a task needs it.',
     app.model.nodeName,
   );
-  return thenRevealData(
-    runWizard(quickInput, {
-      title: formTitle(app, t('Create Volume')),
-      state: { name: '' },
-      questions: [nameQuestion(await takenNames(app, 'volume'), prompt)],
-      command: ({ name }) => dockerCommand('volume create', [], name || 'NAME'),
-      finish,
-    }),
-  );
+  return createAndReveal(app, 'volume', {
+    title: formTitle(app, t('Create Volume')),
+    state: { name: '' },
+    questions: [nameQuestion(await takenNames(app, 'volume'), prompt)],
+    command: ({ name }) => dockerCommand('volume create', [], name || 'NAME'),
+    finish,
+  });
 }
 
 /** Returns a picker's test for objects that services use. It reads the lists once, after the picker has refreshed them. */
@@ -248,25 +260,43 @@ const rotate = (kind: ContentKind) => async (app: App, input: CommandInput) => {
   });
 };
 
-/** Runs `docker service update --secret-add`. Asks for the service, or takes `{ secret, service, wait? }`. */
-async function addSecretToService(app: App, input: CommandInput): Promise<{ service: string } | undefined> {
-  const client = app.session.clientForCommand();
-  const secret = await commandTarget(app, 'secret', input);
-  if (!secret) return undefined;
+/** Returns the secret or config of a row or a program. The user is asked for its kind only if the swarm has both. */
+async function chooseContent(app: App, input: CommandInput): Promise<RowObject | undefined> {
+  const kinds = ['secret', 'config'] as const;
+  await app.model.data.read();
+  if (input.row || input.form) return anyTarget(app, input, kinds);
 
-  const lacksIt = ({ Spec }: Pick<Service, 'Spec'>) =>
-    !serviceContainerSpec(Spec).Secrets?.some(({ SecretID }) => SecretID === secret.id);
-  const none = t('Each service has {0} already.', secret.name);
-  const object = await commandTarget(app, 'service', input, serviceChoices(app, lacksIt, none));
+  const [kind = 'secret', other] = kinds.filter((one) => app.model.data.named(one).length > 0);
+  return other ? anyTarget(app, input, kinds) : commandTarget(app, kind, input);
+}
+
+/**
+ * Runs `docker service update --secret-add` or `--config-add`. Asks for the service, or takes `{ secret or config,
+ * service, wait? }`.
+ */
+async function addToService(app: App, input: CommandInput): Promise<{ service: string } | undefined> {
+  const client = app.session.clientForCommand();
+  const content = await chooseContent(app, input);
+  if (!content) return undefined;
+
+  const { name } = content;
+  const kind = content.type === 'config' ? 'config' : 'secret';
+  const path = pathInContainer(kind, name);
+  // A rotation keeps the path, so another version may be there. The engine refuses two files at one path.
+  const hasRoom = (service: Service) => !usesOf(service, kind).some(([used, at]) => used === name || at === path);
+  const none = t('Each service already has {0}, or another file at {1}.', name, path);
+  const object = await commandTarget(app, 'service', input, serviceChoices(app, hasRoom, none));
   if (!object) return undefined;
 
-  await app.model.data.read();
   const service = await client.services.inspect(object.id);
-  const { secrets } = serviceLists(app.model.data, '');
+  const list = serviceLists(app.model.data, '')[`${kind}s`];
   const edit = (Spec: ServiceSpec) =>
-    lacksIt({ Spec }) ? secrets.write([...secrets.read(Spec), secret.name], Spec) : Spec;
+    usesOf({ Spec }, kind).some(([used]) => used === name) ? Spec : list.write([...list.read(Spec), name], Spec);
   const after: SendOptions['after'] = (_, sent) => {
-    const done = t('{0} has the secret {1} at {2}.', object.name, secret.name, `/run/secrets/${secret.name}`);
+    const done =
+      kind === 'secret'
+        ? t('{0} has the secret {1} at {2}.', object.name, name, path)
+        : t('{0} has the config {1} at {2}.', object.name, name, path);
     const revert = () => revertWrite(app, client, sent);
     return trackChange(app, input, [service.ID], t('Updating {0}', object.name), { done, sent, revert });
   };
@@ -289,7 +319,7 @@ export const dataCommands: readonly Command[] = [
   { id: 'createSecret', run: create('secret'), needsManager: true },
   { id: 'createConfig', run: create('config'), needsManager: true },
   { id: 'createVolume', run: createVolume },
-  { id: 'addSecretToService', run: addSecretToService, needsManager: true },
+  { id: 'addSecretToService', run: addToService, needsManager: true },
   { id: 'rotateSecret', run: rotate('secret'), needsManager: true },
   { id: 'rotateConfig', run: rotate('config'), needsManager: true },
   { id: 'removeSecret', run: remove('secret'), needsManager: true },

@@ -65,7 +65,7 @@ export function isDangerous(facts: ForecastFacts): boolean {
   return !forecastReport({ ...forecast, judgements }, facts).verdict.isSafe;
 }
 
-/** Returns the swarm and the change in one line, and then the worst consequences. */
+/** Returns the swarm and the change in one line, the notes in the next, and then the worst consequences. */
 export function forecastText(facts: ForecastFacts): string {
   const all = consequencesIn(facts);
   const lines = all.slice(0, maxConsequences).map(({ level, text, others }) => {
@@ -79,8 +79,8 @@ export function forecastText(facts: ForecastFacts): string {
 
   const { swarm, changes, notes = [] } = facts;
   const change = t('On the real swarm {0}: {1}', swarm, changeSummary(changes));
-  const start = notes.length > 0 ? t('{0} ({1})', change, notes.join('; ')) : change;
-  return [oneLine(start), ...lines].join('\n\n');
+  const start = [change, notes.join('; ')].filter(Boolean).map(oneLine).join('\n');
+  return [start, ...lines].join('\n\n');
 }
 
 function consequencesIn(facts: ForecastFacts): Consequence[] {

@@ -1,6 +1,7 @@
 // Runs commands on the simulated swarm, in the fake editor.
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { fingerprintOf } from '../../views/model/rollback';
+import { contentKeys } from '../manifest/content-keys';
 import { listServices, missingImage } from '../testing/claims';
 import type { EditorWindow } from '../testing/editor-window';
 import { finish, openWindow, wait, waitForNotices } from '../testing/editor-window';
@@ -152,6 +153,35 @@ it('a picker lists only what can work', async () => {
   expect(await listOffered(window, 'activateNode')).toEqual(['swarm-3']);
   expect(await listOffered(window, 'removeNode')).toEqual(['swarm-2', 'swarm-3']);
   expect(await listOffered(window, 'demoteNode')).toEqual([]);
+});
+
+it('a secret isn’t offered to a service that has another version at its path', async () => {
+  const window = await openWith(
+    'for name in key key_v2; do echo one | docker secret create $name -; done',
+    'docker service create -d --name web --secret source=key_v2,target=key nginx:1.27',
+    'docker service create -d --name api --secret key_v2 nginx:1.27',
+  );
+  await window.run('addSecretToService', { picks: ['key'] });
+  expect(editor.offered.map(({ label }) => label)).toEqual(['api']);
+});
+
+it('a config goes to a service too', async () => {
+  const window = await openWith(createWeb, 'echo one | docker config create site -');
+  await window.run('addSecretToService', { picks: ['site', 'web'] });
+  expect((await waitForButton('Undo')).text).toBe('web has the config site at /site.');
+
+  const { Spec } = await finish(window.app.client.services.inspect('web'));
+  expect(Spec.TaskTemplate.ContainerSpec?.Configs).toMatchObject([{ ConfigName: 'site' }]);
+});
+
+it('the palette learns of a secret that a terminal makes in an empty swarm', async () => {
+  const window = await openWith();
+  const readKeys = () => contentKeys(window.app.model);
+  expect(readKeys()).toMatchObject({ 'swarmscope.isInUse': false, 'swarmscope.hasSecrets': false });
+
+  await window.type('echo one | docker secret create key -');
+  await wait(1_000);
+  expect(readKeys()).toMatchObject({ 'swarmscope.hasSecrets': true, 'swarmscope.hasConfigs': false });
 });
 
 it('a secret goes to a service and rotates twice, and its old version is missed before and after its removal', async () => {

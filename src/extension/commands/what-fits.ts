@@ -1,6 +1,6 @@
 // Narrows a command's picker to the objects on which the command can work.
 import type * as vscode from 'vscode';
-import type { Node, Service } from '../../api';
+import type { NetworkResource, Node, Service } from '../../api';
 import type { RowObject } from '../../views/model/rows/rows';
 import type { App } from '../app';
 
@@ -25,3 +25,8 @@ export const serviceChoices = ({ model }: App, fits: (service: Service) => boole
 
 export const nodeChoices = ({ model }: App, fits: (node: Node) => boolean, none: string): Choices =>
   choicesAmong((id) => model.objects.nodes.get(id), fits, none);
+
+const dockersNetworks = new Set(['bridge', 'host', 'none', 'docker_gwbridge']);
+
+/** False for the networks that Docker makes by itself. */
+export const isOwnNetwork = ({ Name, Ingress }: NetworkResource): boolean => !dockersNetworks.has(Name) && !Ingress;

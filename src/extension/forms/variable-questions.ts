@@ -1,5 +1,6 @@
 import type { ServiceSpec } from '../../api';
 import { withContainer } from '../../api/spec-edits';
+import { withoutDigest } from '../../stack/change/specs';
 import { serviceContainerSpec } from '../../views/model/forms/service-settings';
 import { t } from '../../views/model/l10n';
 import { isRequirementMet, listRequirements, usualVariable } from '../../views/model/required-variables';
@@ -33,7 +34,7 @@ function variableQuestion(index: number): WizardQuestion<ServiceSpec> {
 
   const prompt = (spec: ServiceSpec) => {
     const { name, value } = variableOf(spec);
-    const image = serviceContainerSpec(spec).Image ?? '';
+    const image = withoutDigest(serviceContainerSpec(spec).Image ?? '');
     if (value !== undefined)
       return t('{0} starts only if the variable {1} is {2}. Type that to agree.', image, name, value);
 

@@ -73,7 +73,7 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
   },
   'Secrets, configs and volumes': {
     createSecret: 'Creates a secret.',
-    addSecretToService: 'Gives a secret to a service, which finds it in `/run/secrets`.',
+    addSecretToService: 'Gives a secret or a config to a service, which finds it in `/run/secrets` or in `/`.',
     rotateSecret: 'Creates a new version of a secret, and updates the services that use it.',
     removeSecret: 'Removes a secret that no service uses.',
     createConfig: 'Creates a config.',

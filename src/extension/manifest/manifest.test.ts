@@ -15,12 +15,6 @@ const findInPalette = (word: string) =>
     .filter(([name, { title }]) => inPalette.includes(name) && title[0].toLowerCase().includes(word))
     .map(([name]) => name);
 
-it('the command palette has one entry for faults and one for time, not one per action', () => {
-  expect(inPalette).toEqual(expect.arrayContaining(['addFault', 'timeActions']));
-  for (const name of ['cutNode', 'splitCluster', 'pauseTime', 'setSpeed', 'showTimeline'])
-    expect(inPalette).not.toContain(name);
-});
-
 it.each([
   ['convert', 'convertComposeFile'],
   ['compose', 'convertComposeFile'],
@@ -32,8 +26,8 @@ it.each([
   expect(findInPalette(word)).toContain(name);
 });
 
-it('the command palette has one command for the map, and no list that hides others', () => {
-  expect(findInPalette('map')).toEqual(['showConnections']);
+it('the command palette has one command for the swarm’s map and one for a file’s, and no list that hides others', () => {
+  expect(findInPalette('map')).toEqual(['showConnections', 'previewConnections']);
   expect(findInPalette('more')).toEqual([]);
 });
 

@@ -109,7 +109,7 @@ const data: readonly (Entry & ObjectEntry)[] = [
         { command: 'createSecret', row: / secrets /, group },
         { command: 'createConfig', row: / configs /, group },
         { command: 'createVolume', row: / volumes /, group },
-        { command: 'addSecretToService', row: / secret /, group },
+        { command: 'addSecretToService', row: / (secret|config) /, group },
         { command: 'rotateSecret', row: / secret /, group },
         { command: 'rotateConfig', row: / config /, group },
         { command: 'showConfig', row: / config /, group },

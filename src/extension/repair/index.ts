@@ -23,7 +23,16 @@ export function registerRepair(app: App, documents: StackDocuments): void {
   };
   repairFinders.set(app, find);
 
+  let hadBroken = false;
+  const updateKey = () => {
+    const hasBroken = app.connections.state.tried.some(isOpenToRepair);
+    if (hasBroken !== hadBroken)
+      void vscode.commands.executeCommand('setContext', 'swarmscope.hasBrokenConnections', hasBroken);
+    hadBroken = hasBroken;
+  };
+
   app.context.subscriptions.push(
+    { dispose: app.connections.onDidChange(updateKey) },
     vscode.commands.registerCommand('swarmscope.repairConnection', (argument?: unknown) =>
       repairConnection(app, find, argument).catch((error: unknown) => void showError(app.log, error)),
     ),
@@ -67,7 +76,7 @@ async function findAll(find: FindRepair, connections: readonly TriedConnection[]
 
 /** Returns the present results of the connection that an argument names, or of a service's broken connections. */
 function connectionsOf({ connections }: App, argument: unknown): TriedConnection[] {
-  // While VS Code redraws a tree, it passes no row. Each fix names its service, so the user can still choose.
+  // The palette passes no row, nor does a tree that VS Code is redrawing. Each fix names its service, so the user can still choose.
   if (!argument) return connections.state.tried.filter(isOpenToRepair);
 
   const row = isRecord(argument) && isRecord(argument.row) ? argument.row : argument;

@@ -6,45 +6,61 @@ import type { App } from '../app';
 import type { CommandInput } from '../commands/command';
 import { commandTarget, registerAll } from '../commands/command';
 import type { StackDocuments } from '../stack-files/documents';
+import { pickRunningStack } from '../stacks/pick-running-stack';
 import { TopologyPanel } from '../topology/panel';
 import { openServiceFile } from './open-file';
 import { ServicePanel } from './panel';
 import { RunningStacks } from './running-stacks';
+
+const viewType = 'swarmscope.service';
 
 /** Registers a service's page, and the commands that lead from a service to its file and its routes. */
 export function registerServicePage(app: App, documents: StackDocuments): void {
   const running = new RunningStacks(app);
   let panel: ServicePanel | undefined;
 
+  const attach = (tab: vscode.WebviewPanel): ServicePanel => {
+    panel = new ServicePanel(app, tab);
+    tab.onDidDispose(() => {
+      panel = undefined;
+    });
+    return panel;
+  };
+
+  /** Opens the page again after a reload. `saved` comes from the webview. */
+  const deserializeWebviewPanel = async (tab: vscode.WebviewPanel, saved: unknown) => {
+    // `start` reports its own failure, and the page then says that the service is missing.
+    await app.start().catch(() => {});
+    if (panel || !isRecord(saved) || typeof saved.name !== 'string') tab.dispose();
+    else attach(tab).show(saved.name);
+  };
+
   const showService = async (_: App, input: CommandInput) => {
     const service = await commandTarget(app, 'service', input);
     if (!service) return;
 
     const viewColumn = chooseColumn(panel?.tab.viewColumn);
-    if (panel) panel.tab.reveal(viewColumn, true);
-    else {
-      const place = { viewColumn, preserveFocus: true };
-      panel = new ServicePanel(
-        app,
-        vscode.window.createWebviewPanel('swarmscope.service', service.name, place, { enableFindWidget: true }),
-      );
-      panel.tab.onDidDispose(() => {
-        panel = undefined;
-      });
-    }
-    panel.show(service.name);
+    panel?.tab.reveal(viewColumn, true);
+
+    const place = { viewColumn, preserveFocus: true };
+    const shown =
+      panel ?? attach(vscode.window.createWebviewPanel(viewType, service.name, place, { enableFindWidget: true }));
+    shown.show(service.name);
+  };
+
+  const showStackYaml = async (_: App, input: CommandInput) => {
+    const stack = input.stack ?? (input.form ? '' : await pickRunningStack(app));
+    if (stack !== undefined) await vscode.window.showTextDocument(await running.open(stack));
   };
 
   registerAll(app, [
     { id: 'showService', run: showService },
     { id: 'openServiceFile', run: (_, input) => openServiceFile(app, input, documents, running) },
-    {
-      id: 'showStackYaml',
-      run: async (_, { stack = '' }) => void (await vscode.window.showTextDocument(await running.open(stack))),
-    },
+    { id: 'showStackYaml', run: showStackYaml },
   ]);
   app.context.subscriptions.push(
     { dispose: () => panel?.tab.dispose() },
+    vscode.window.registerWebviewPanelSerializer(viewType, { deserializeWebviewPanel }),
     vscode.commands.registerCommand('swarmscope.openInBrowser', (argument?: unknown) => openInBrowser(app, argument)),
   );
 }

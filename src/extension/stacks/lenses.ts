@@ -72,6 +72,12 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
             ),
           )
         : deploy;
+    const releases = new vscode.CodeLens(range, {
+      title: t('Releases'),
+      command: 'swarmscope.showReleases',
+      tooltip: t('Releases of {0}', stack),
+      arguments: [{ stack, asks: true }],
+    });
     return [
       lens(t('Map'), 'previewConnections', t('Show the connections of this file, without deploying it')),
       lens(t('Plan'), 'planStack', t('Test the deployment on a copy of the swarm, and see the result')),
@@ -85,6 +91,7 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
             ),
           ]
         : []),
+      ...(isThere && this.app.real !== undefined ? [releases] : []),
       ...(isThere
         ? [
             lens(t('Remove'), 'removeStack', t('Remove the stack {0} from the swarm', stack)),

@@ -55,7 +55,7 @@ const claims: readonly (readonly [RegExp, Check])[] = [
     (cluster) => listServices(cluster).length === 0,
   ],
   [
-    /^(\S+): service update paused/,
+    /^The update of (\S+) is paused/,
     (cluster, name = '') => findService(cluster, name)?.UpdateStatus?.State === 'paused',
   ],
 ];

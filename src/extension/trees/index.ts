@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { isDataType } from '../../views/model/data-listing';
 import { DataRows } from '../../views/model/rows/data-rows';
 import { NetworkRows } from '../../views/model/rows/network-rows';
 import { NodeRows } from '../../views/model/rows/node-rows';
@@ -29,10 +30,12 @@ export function registerTrees(app: App, { names }: StackDocuments): (view: TreeN
     networks: tree('networks', new NetworkRows(model)),
     data: tree('data', new DataRows(model)),
   };
-  const reveal = (type: string, id: string) =>
-    type === 'service' || type === 'stack'
-      ? services.reveal(type, id)
-      : trees[type === 'node' ? 'nodes' : 'networks'].reveal([`${type}:${id}`]);
+  const reveal = (type: string, id: string) => {
+    if (type === 'service' || type === 'stack') return services.reveal(type, id);
+    // These rows go by the object's name.
+    if (isDataType(type)) return trees.data.reveal([type, `${type}:${id}`]);
+    return trees[type === 'node' ? 'nodes' : 'networks'].reveal([`${type}:${id}`]);
+  };
   context.subscriptions.push(
     clicks,
     ...Object.values(trees),

@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import type { Service } from '../../api';
 import { EngineApiError, isRefusal } from '../../client/transport';
 import type { SentStep } from '../../deploy/writes/apply';
+import { hasSpec } from '../../observation/slots';
 import { isSameValue } from '../../trials/run/prepared/edits';
 import type { Followed, FollowResult } from '../../views/model/follow';
 import { followServices } from '../../views/model/follow';
@@ -162,9 +163,14 @@ function serviceButton({ ID, Spec }: Service, label: string, command: string, ta
 const rollbackButton = (service: Service): Button =>
   serviceButton(service, rollbackLabel(service), 'rollbackService', fingerprintOf(service.PreviousSpec));
 
-/** Returns false if no task of the service has had a container. */
+/** Returns false if no task has had a container. After a paused update, only the new tasks' logs say why. */
 export function logsButton({ model }: App, service: Service): Button | false {
-  const hasLogs = model.objects.tasksOfService(service.ID).some(({ Status }) => Status.ContainerStatus?.ContainerID);
+  const isPaused = service.UpdateStatus?.State === 'paused';
+  const hasLogs = model.objects
+    .tasksOfService(service.ID)
+    .some(
+      (task) => task.Status.ContainerStatus?.ContainerID && (!isPaused || hasSpec(task, service.Spec.TaskTemplate)),
+    );
   return hasLogs && serviceButton(service, t('Show Logs'), 'showLogs');
 }
 

@@ -27,3 +27,6 @@ export function recordName(stack: string, number: number): string {
   const start = stack.length > maxStackLength ? `${stack.slice(0, maxStackLength - 17)}-${shortHash(stack)}` : stack;
   return `${start}.release.${number}`;
 }
+
+export const isRecordName = (stack: string, name: string): boolean =>
+  name === recordName(stack, Number(name.split('.').at(-1)));

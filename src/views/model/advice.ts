@@ -74,10 +74,6 @@ const rules: readonly Rule[] = [
     advice: () => ({ text: t('This service has no earlier version to roll back to.') }),
   },
   {
-    match: /service update paused|service rollback paused/,
-    advice: () => ({ text: t('Check the failed tasks. Then update the service again to continue, or roll it back.') }),
-  },
-  {
     match: /^this is the past/,
     advice: () => ({
       text: t(

@@ -116,9 +116,9 @@ function countUpdated(watched: readonly WatchedService[], tasks: readonly Task[]
 function failure({ services, failures }: Pick<Verdict, 'services' | 'failures'>): FollowResult {
   const { service, problem } = failures[0]!;
   if (problem.code === updatePaused.code) {
-    const { State, Message } = service.UpdateStatus!;
-    const text = `${service.Spec.Name}: service ${State === 'paused' ? 'update' : 'rollback'} paused: ${Message}`;
-    return { outcome: 'failed', text, service };
+    // The first evidence says why the task has failed.
+    const sentences = [problem.message, ...problem.evidence.slice(0, 1)].map((one) => formatMessage(one, t));
+    return { outcome: 'failed', text: sentences.join(' '), service };
   }
   const others = services
     .filter((other) => other.service !== service && other.state.kind === 'sick')

@@ -62,7 +62,7 @@ it("a paused update's hover shows the log and the next step, and a corrected ser
   const id = await create('web', { endpointMode: 'dnsrr', replicas: '2', updateDelay: '10s' });
   await update(id, crash);
   await shows('web', /^update paused · 1\/2/);
-  expect((await ending(id)).text).toMatch(/^web: service update paused: update paused due to/);
+  expect((await ending(id)).text).toMatch(/^The update of web is paused, because a new task failed\. .*exit/);
   expect(await sicknessText(model, client, id)).toMatch(
     /Next step.*docker service rollback web.*no database, password=\(hidden\)/s,
   );

@@ -60,6 +60,30 @@ afterEach(async () => {
   await session.close();
 });
 
+it('the tasks that have run on count at once when the only manager is back, and those of a dead node don’t', async () => {
+  const client = await open(1);
+  const readRow = async () => {
+    await model.refresh();
+    return (await listTexts(new ServiceRows(model), ['service']))[0];
+  };
+  await client.lab.power('swarm-1', 'off');
+  await client.lab.step({ milliseconds: 60_000 });
+  await client.lab.power('swarm-1', 'on');
+
+  const rows = [];
+  for (let second = 0; second < 40; second++) {
+    await client.lab.step({ milliseconds: 1_000 });
+    rows.push(await readRow());
+  }
+  expect(rows.filter((row) => !/^web [23]\/3/.test(row ?? ''))).toEqual([]);
+
+  for (const node of ['swarm-2', 'swarm-3']) await client.lab.power(node, 'off');
+  const { ID, Version, Spec } = await client.nodes.inspect('swarm-1');
+  await client.nodes.update(ID, Version.Index, { ...Spec, Availability: 'drain' });
+  await client.lab.step({ milliseconds: 60_000 });
+  expect(await readRow()).toContain('0/3');
+});
+
 it.each([
   ['a refresh', () => model.refresh()],
   ['an Undo', () => model.reload()],
@@ -70,7 +94,7 @@ it.each([
   await look();
 
   expect(await listTexts(new NodeRows(model), ['fact', 'node'])).toEqual([
-    'No manager is on 2 tasks run on',
+    'No manager is on 2 tasks still run',
     'swarm-1 Off · 0 tasks · manager',
     'swarm-2 1 task · worker',
     'swarm-3 1 task · worker',

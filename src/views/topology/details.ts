@@ -11,7 +11,7 @@ import { resourceFacts } from '../model/resources';
 import { subnetOf } from '../model/rows/network-rows';
 import { hostname } from '../model/rows/node-rows';
 import type { Row } from '../model/rows/rows';
-import { modeOf, networkName, replicasOf } from '../model/rows/service-rows';
+import { describeUpdate, modeOf, networkName, replicasOf } from '../model/rows/service-rows';
 import { nodeName, taskName } from '../model/rows/task-rows';
 import type { MissingOn } from './model/feed';
 import { serviceHealthFields } from './model/feed';
@@ -144,7 +144,7 @@ export function listServiceFacts(model: ClusterModel, service: Service): Line[] 
     [t('Replicas'), replicasOf(model, service)],
     [t('Image'), Spec.TaskTemplate.ContainerSpec?.Image?.replace(/@.*$/, '')],
     [t('Assumption'), model.assumed.has(Spec.TaskTemplate.ContainerSpec) && assumedImageAdvice()],
-    [t('Update'), UpdateStatus && [UpdateStatus.State.replaceAll('_', ' '), UpdateStatus.Message].join(': ')],
+    [t('Update'), UpdateStatus && describeUpdate(UpdateStatus)],
     [t('Ports'), formatPorts(Endpoint.Ports ?? Spec.EndpointSpec?.Ports ?? [])],
     [t('Endpoint mode'), Spec.EndpointSpec?.Mode ?? 'vip'],
   ];

@@ -58,13 +58,16 @@ function entryPart(entry: Entry, entryLinks: EntryLinks, isProblem: boolean): st
     affects.length > 0 ? htmlList(affects.map((affected) => entryPart(affected, entryLinks, isProblem))) : '',
     fix && entry.outcome !== 'accepted' ? `<p>${linked(t('Fix: {0}', fix))}</p>` : '',
     command ? `<pre class="command">${htmlText(command)}</pre>` : '',
-    ...buttons.map(({ id, label }) => `<button id="${id}" class="link">${htmlText(label)}</button>`),
+    buttons.length > 0 ? `<p class="actions">${buttons.map(buttonPart).join('')}</p>` : '',
     askDns?.(entry.question, isProblem),
   ].join('');
 
   const summary = `<summary>${htmlText(t('Details'))}</summary>`;
   return head + (entry.isFolded ? `<details class="lookup">${summary}${details}</details>` : details);
 }
+
+const buttonPart = ({ id, label }: NonNullable<Entry['buttons']>[number]): string =>
+  `<button id="${id}" class="link">${htmlText(label)}</button>`;
 
 function markPart({ level, code, outcome }: Entry): string {
   if (!level || !code) return '';

@@ -40,6 +40,7 @@ nav { display: flex; flex-wrap: wrap; gap: 8px; margin: 14px 0; }
 .button.primary { color: var(--vscode-button-foreground); background: var(--vscode-button-background); }
 .button.primary:hover { background: var(--vscode-button-hoverBackground); }
 .button:focus-visible, summary:focus-visible { outline: 1px solid var(--vscode-focusBorder); outline-offset: 2px; }
+.actions { margin-top: 8px; }
 .link { margin-right: 16px; padding: 0; border: 0; color: var(--vscode-textLink-foreground); background: none; }
 .link:hover { text-decoration: underline; }
 .command { padding: 4px 8px; background: var(--vscode-textCodeBlock-background); }

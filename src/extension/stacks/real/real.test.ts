@@ -317,6 +317,20 @@ it('the page lists the releases without credentials, and its buttons hold their 
   expect((await endingOf(() => toFirst?.())).text).toContain('the swarm no longer keeps release 1 of list.');
 });
 
+it('after a rollback, only a release with something of the failed one has a doubt about that', async () => {
+  const doubts = async (text: string) => {
+    const call = { file: write('stack.yml', text), stack: 'again', isProgram: true };
+    return JSON.stringify(await new StackPlans(editorApp, documents).run(call)).includes('fail in the same way');
+  };
+  await release('again', web());
+  const failure = await release('again', web('command: [sh, -c, "exit 3"]', 'nginx:1.28'));
+  await endingOf(() => failure.press('Roll Back to Release 1…'));
+
+  expect(await doubts(web('', 'nginx:1.26'))).toBe(false);
+  expect(await doubts(web('', 'nginx:1.28'))).toBe(true);
+  expect(await doubts(web('command: [nginx, -g, "daemon off;"]', 'nginx:1.26'))).toBe(true);
+});
+
 it('the plan of a rollback names the jobs that have run since', async () => {
   const job = (tag: string) =>
     `services: {web: {image: "nginx:${tag}"}, migrate: {image: alpine, command: "echo ${tag}", deploy: {mode: replicated-job}}}`;

@@ -6,6 +6,7 @@ import type { ListedRelease } from '../../../deploy/list-releases';
 import { readHistories } from '../../../deploy/session';
 import { shownText } from '../../../formats/credentials';
 import { stackOf } from '../../../observation/observation';
+import { isRecordName } from '../../../stack/releases/labels';
 import { t } from '../../../views/model/l10n';
 import type { App } from '../../app';
 import type { Offer } from '../../commands/change-page';
@@ -14,6 +15,7 @@ import { trials } from '../../thread/trials';
 import { eachSecond } from '../../ui/each-second';
 import { notifyProgress } from '../../ui/notify';
 import type { StackCall } from '../call';
+import { pickRunningStack } from '../pick-running-stack';
 import { releasesPage } from './model/releases-page';
 import { rollBack } from './roll-back';
 import { readSettingsByName } from './settings';
@@ -24,10 +26,13 @@ export class ReleasePages implements vscode.Disposable {
 
   constructor(private readonly app: App) {}
 
-  async show({ stack }: StackCall): Promise<void> {
+  async show(call: StackCall): Promise<void> {
     const { app } = this;
     if (app.real === undefined) throw new Error(t('Connect to a real swarm first.'));
-    if (stack === undefined) throw new Error('"stack" is missing: the name of a stack');
+    if (call.isProgram && call.stack === undefined) throw new Error('"stack" is missing: the name of a stack');
+
+    const stack = call.stack ?? (await pickRunningStack(app));
+    if (stack === undefined) return;
 
     const page = this.#pages.get(stack) ?? new ReleasePage(app, app.real, stack, () => this.#pages.delete(stack));
     this.#pages.set(stack, page);
@@ -71,11 +76,9 @@ class ReleasePage {
       app.onWillSwitch(() => this.panel.dispose()),
       { dispose: app.model.onDidChange(this.#followSoon) },
       this.panel.onDidChangeViewState(this.#followSoon),
-      onDidRecord((recorded) => {
-        if (recorded !== stack) return;
-        this.#versions = undefined;
-        this.#followSoon();
-      }),
+      // Another client's result changes only the record.
+      { dispose: app.model.onConfigEvent((name) => isRecordName(stack, name) && this.#readAgainSoon()) },
+      onDidRecord((recorded) => recorded === stack && this.#readAgainSoon()),
     ];
     this.panel.onDidDispose(() => {
       this.#isClosed = true;
@@ -86,6 +89,11 @@ class ReleasePage {
 
   refresh(): Promise<void> {
     return notifyProgress({ title: t('Reading the releases of {0}', this.stack), delay: 500 }, () => this.#read());
+  }
+
+  #readAgainSoon(): void {
+    this.#versions = undefined;
+    this.#followSoon();
   }
 
   /** Reads the swarm again only if the page is in view, and the stack has changed. */

@@ -9,6 +9,7 @@ import type { RollbackTarget } from '../../../deploy/way-back';
 import type { SwarmSettings } from '../../../stack/project/types';
 import { hasFailed } from '../../../stack/releases/facts';
 import { compareStates, describeCommit, describeTime } from '../../../stack/releases/words';
+import { joinVersionChanges } from '../../../trials/plan/version-changes';
 import { t } from '../../../views/model/l10n';
 import type { App } from '../../app';
 import { tellNothingToSend } from '../../commands/confirm-write';
@@ -33,7 +34,12 @@ function describeRollback({ release: { history, state, target } }: Proposal<Roll
 
   const details = [describeTime(target), target.sender ?? t('made by another tool'), describeCommit(target)];
   return {
-    changes: changes.map(({ service, ...change }) => ({ ...change, kind: 'services', name: service })),
+    changes: changes.map(({ service, change, fields }) => ({
+      change,
+      kind: 'services',
+      name: service,
+      fields: joinVersionChanges(fields),
+    })),
     notes: target.number > 0 ? [t('Release {0}: {1}', target.number, details.filter(Boolean).join(', '))] : [],
   };
 }

@@ -14,11 +14,17 @@ import { serviceRow, serviceTooltip } from './service-rows';
 /** The services that use a secret, config or volume, each with its paths in the containers. */
 type Users = Map<Service, string[]>;
 
-function usesOf({ Spec }: Service, type: DataType): [name: string, path: string][] {
+const folders = { secret: '/run/secrets', config: '' };
+
+/** Returns the absolute path of a secret's or config's file, given its target. */
+export const pathInContainer = (type: keyof typeof folders, target = ''): string =>
+  /^(\/|\w:|$)/.test(target) ? target : `${folders[type]}/${target}`;
+
+/** Lists a service's secrets, configs or volumes, with their paths in its containers. */
+export function usesOf({ Spec }: Pick<Service, 'Spec'>, type: DataType): [name: string, path: string][] {
   const { Secrets = [], Configs = [], Mounts = [] } = Spec.TaskTemplate.ContainerSpec ?? {};
-  const below = (folder: string, path = '') => (/^(\/|\w:|$)/.test(path) ? path : `${folder}/${path}`);
-  if (type === 'secret') return Secrets.map(({ SecretName, File }) => [SecretName, below('/run/secrets', File?.Name)]);
-  if (type === 'config') return Configs.map(({ ConfigName, File }) => [ConfigName, below('', File?.Name)]);
+  if (type === 'secret') return Secrets.map(({ SecretName, File }) => [SecretName, pathInContainer(type, File?.Name)]);
+  if (type === 'config') return Configs.map(({ ConfigName, File }) => [ConfigName, pathInContainer(type, File?.Name)]);
   return Mounts.flatMap(({ Type, Source, Target = '' }) =>
     Source && (Type === 'volume' || Type === 'cluster') ? [[Source, Target]] : [],
   );

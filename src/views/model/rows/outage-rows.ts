@@ -20,7 +20,8 @@ function faded(row: Row): Row {
   return { ...row, icon: { name: name.replace('~spin', ''), color: colors.off } };
 }
 
-const survivorsCount = (count: number): string => (count === 1 ? t('1 task runs on') : t('{0} tasks run on', count));
+const survivorsCount = (count: number): string =>
+  count === 1 ? t('1 task still runs') : t('{0} tasks still run', count);
 
 /** Wraps a tree's rows. During an outage no row is green, and one tree's first row names the cause. */
 export class OutageRows implements RowSource {

@@ -1,6 +1,7 @@
-import type { Service } from '../../../api';
+import type { Node, Service, UpdateStatus } from '../../../api';
+import type { ServiceState } from '../../../diagnosis';
 import { formatMessage } from '../../../formats/message';
-import { isUpdating } from '../../../observation/observation';
+import { isRunning, isUpdating } from '../../../observation/observation';
 import { shortList } from '../../../observation/swarm-problem';
 import { withoutExitCount } from '../../../rules/tasks/failures';
 import { brokenHover, brokenRowText } from '../../connections/broken';
@@ -92,20 +93,33 @@ export const sickFirst = (model: ClusterModel): Service[] =>
     .values()
     .sort((a, b) => Number(isSick(model, b)) - Number(isSick(model, a)) || byServiceName(a, b));
 
+/** A new leader takes each node for unknown until it registers (ORCH-104). Its tasks run on, so they count too. */
+function countTasks({ health, objects }: ClusterModel, id: string): ServiceState | undefined {
+  const state = health.stateOf(id);
+  const isUnknown = (node: Node | undefined) => node?.Status.State === 'unknown';
+  if (!state || state.running >= state.wanted || !objects.nodes.values().some(isUnknown)) return state;
+
+  const awaited = objects
+    .tasksOfService(id)
+    .filter((task) => isRunning(task) && isUnknown(objects.nodes.get(task.NodeID ?? '')));
+  return { ...state, running: state.running + awaited.length };
+}
+
 /**
- * Counts a service's tasks on ready nodes. The engine's own counts are only a fallback: they include dead nodes' tasks,
+ * Counts a service's tasks on living nodes. The engine's own counts are only a fallback: they include dead nodes' tasks,
  * and don't count a node as desired while its task awaits a restart.
  */
-export function serviceTaskCounts({ health, survivors }: ClusterModel, { ID, ServiceStatus }: Service): TaskCounts {
+export function serviceTaskCounts(model: ClusterModel, { ID, ServiceStatus }: Service): TaskCounts {
+  const { survivors } = model;
   const { RunningTasks = 0, CompletedTasks = 0, DesiredTasks = 0 } = ServiceStatus ?? {};
-  const counts = health.stateOf(ID) ?? { running: RunningTasks, completed: CompletedTasks, wanted: DesiredTasks };
+  const counts = countTasks(model, ID) ?? { running: RunningTasks, completed: CompletedTasks, wanted: DesiredTasks };
   return survivors ? { ...counts, running: survivors.countOf(ID) } : counts;
 }
 
 /** Leaves out the tasks of a crash loop, so that a row stays the same from one restart to the next. */
 export function steadyTaskCounts(model: ClusterModel, service: Service): TaskCounts {
   const counts = serviceTaskCounts(model, service);
-  const state = model.health.stateOf(service.ID);
+  const state = countTasks(model, service.ID);
   return state && !model.survivors ? countSteadyTasks(state) : counts;
 }
 
@@ -207,9 +221,8 @@ export function serviceTroubleText(model: ClusterModel, service: Service, isBrie
   );
 }
 
-function updateWord(state: string): string {
-  return state.replaceAll('_', ' ');
-}
+/** The engine's message repeats the state. */
+export const describeUpdate = ({ State, Message }: UpdateStatus): string => Message || State.replaceAll('_', ' ');
 
 export function serviceIcon(model: ClusterModel, service: Service): RowIcon {
   const state = model.health.stateOf(service.ID);
@@ -249,7 +262,7 @@ export function serviceTooltip(model: ClusterModel, id: string): string {
     ...(Endpoint.VirtualIPs ?? []).map(
       (vip) => [t('VIP on {0}', networkName(model, vip.NetworkID)), vip.Addr] as const,
     ),
-    [t('Update'), UpdateStatus && joinDescription(updateWord(UpdateStatus.State), UpdateStatus.Message)],
+    [t('Update'), UpdateStatus && describeUpdate(UpdateStatus)],
   ] as const;
   const broken = brokenHover(model.health.brokenConnectionsOf(service), !model.simulated);
   const remarks = [isAssumed && assumedImageAdvice(), usesRoutingMesh(service) && termHovers.routingMesh()];

@@ -3,7 +3,10 @@ import type { PageButton, PageCause, PageHeader, Section, ServicePage, TableRow,
 import '../../webview/page.css';
 import './style.css';
 
-declare function acquireVsCodeApi(): { postMessage(message: { readonly kind: string; readonly id?: string }): void };
+declare function acquireVsCodeApi(): {
+  postMessage(message: { readonly kind: string; readonly id?: string }): void;
+  setState(state: { readonly name: string }): void;
+};
 
 const api = acquireVsCodeApi();
 const main = element('service');
@@ -109,6 +112,8 @@ main.addEventListener('click', ({ target }) => {
   if (id) api.postMessage({ kind: 'press', id });
 });
 window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
+  if (data.kind === 'page') api.setState({ name: data.header.title });
+
   if (data.kind === 'page' && isPressed) waiting = data;
   else if (data.kind === 'page') drawPage(data);
   else showOutage(data.text, { title: data.title, run: () => api.postMessage({ kind: 'diagnose' }) });

@@ -2,6 +2,7 @@
 import type { ListedRelease } from '../../../../deploy/list-releases';
 import { describeFields } from '../../../../stack/change/field-text';
 import type { ServiceChange } from '../../../../stack/compare/compare-stack';
+import { joinVersionChanges } from '../../../../trials/plan/version-changes';
 import { editorText } from '../../../../views/model/editor-text';
 import { t } from '../../../../views/model/l10n';
 import { htmlText } from '../../model/html';
@@ -73,6 +74,9 @@ function changesPart(changes: ListedRelease['changes']): string {
 }
 
 function serviceRow({ service, change, fields }: ServiceChange): string {
-  const texts = change === 'create' ? [String(fields[0]?.new)] : describeFields(fields).map((text) => editorText(text));
+  const texts =
+    change === 'create'
+      ? [String(fields[0]?.new)]
+      : describeFields(joinVersionChanges(fields)).map((text) => editorText(text));
   return changeRow({ change, kind: 'service', name: service, fields: texts });
 }
