@@ -1,6 +1,14 @@
+import {
+  whenDesktop,
+  whenInUse,
+  whenOwnDocker,
+  whenServicesRun,
+  whenSimulated,
+  whenStackFile,
+  whenStacksRun,
+} from './conditions';
+import { faultCommands } from './fault-commands';
 import type { Text } from './text';
-
-export const whenSimulated = 'swarmscope.real != true';
 
 export interface Command {
   readonly title: Text;
@@ -21,17 +29,6 @@ export interface Command {
   /** The shortcut's key after Ctrl+K (Cmd+K on a Mac). It works only in our own views and tabs. */
   readonly key?: string;
 }
-
-/** The `when` condition for a desktop editor. A browser has neither sockets nor Docker contexts. */
-export const whenDesktop = '!swarmscope.web';
-
-const whenServicesRun = 'swarmscope.hasServices';
-const whenStacksRun = 'swarmscope.stacks';
-const whenStackFile = 'swarmscope.stackFile';
-
-/** An empty swarm keeps the palette short, so the commands that a newcomer doesn't start with wait for this. */
-const whenInUse = 'swarmscope.isInUse';
-const whenOwnDocker = `${whenInUse} && ${whenSimulated} && ${whenDesktop}`;
 
 /** The extension's commands, by their IDs without the prefix `swarmscope.`. */
 export const commands = {
@@ -491,135 +488,7 @@ export const commands = {
     palette: false,
   },
   runChaos: { title: ['Run Chaos on a Copy…', '在模拟环境中制造混沌…'], icon: 'flame', palette: whenServicesRun },
-  addFault: {
-    title: ['Break Something… (Partition, Crash, Packet Loss)', '制造故障…（网络分区、崩溃、丢包）'],
-    icon: 'zap',
-    enablement: whenSimulated,
-    changes: 'swarm',
-  },
-  cutNode: {
-    title: ['Cut Node Off…', '切断节点…'],
-    icon: 'debug-disconnect',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: whenInUse,
-  },
-  slowNode: {
-    title: ['Slow Node Down…', '减慢节点…'],
-    icon: 'watch',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: whenInUse,
-  },
-  closePort: {
-    title: ['Close a Port…', '关闭端口…'],
-    icon: 'shield',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: whenInUse,
-  },
-  dropLargePackets: {
-    title: ['Drop Large Packets…', '丢弃大数据包…'],
-    icon: 'pulse',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: whenInUse,
-  },
-  breakChecksums: {
-    title: ['Break Checksum Offload…', '破坏校验和卸载…'],
-    icon: 'pulse',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: whenInUse,
-  },
-  removeIpvs: {
-    title: ['Take IPVS Away…', '移除 IPVS…'],
-    icon: 'pulse',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: whenInUse,
-  },
-  leaveStaleRecord: {
-    title: ['Leave a Stale Record…', '留下过期记录…'],
-    icon: 'history',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: whenServicesRun,
-  },
-  losePackets: {
-    title: ['Lose Packets…', '丢包…'],
-    icon: 'pulse',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: whenInUse,
-  },
-  splitCluster: {
-    title: ['Split the Swarm…', '分割集群…'],
-    icon: 'debug-disconnect',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: whenInUse,
-  },
-  slowPulls: {
-    title: ['Slow Pulls…', '减慢拉取…'],
-    icon: 'cloud',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: whenInUse,
-  },
-  failPull: {
-    title: ['Fail Pulls of an Image…', '使镜像拉取失败…'],
-    icon: 'cloud',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: whenInUse,
-  },
-  registryDown: {
-    title: ['Turn Off the Registry', '关闭镜像仓库'],
-    icon: 'cloud',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: whenInUse,
-  },
-  storeDown: {
-    title: ['Turn Off the Key-Value Store', '关闭键值存储'],
-    icon: 'database',
-    enablement: `${whenSimulated} && swarmscope.oldEra`,
-    changes: 'swarm',
-  },
-  upstreamDown: {
-    title: ['Turn Off the Upstream DNS', '关闭上游 DNS'],
-    icon: 'globe',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: whenInUse,
-  },
-  crashContainer: {
-    title: ['Crash Container', '使容器崩溃'],
-    icon: 'flame',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: whenServicesRun,
-  },
-  makeUnhealthy: {
-    title: ['Make Container Unhealthy', '使容器不健康'],
-    icon: 'heart',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: whenServicesRun,
-  },
-  healFault: {
-    title: ['Heal', '恢复'],
-    icon: 'discard',
-    enablement: 'swarmscope.faults && swarmscope.real != true',
-    changes: 'swarm',
-  },
-  healAll: {
-    title: ['Heal Everything', '全部恢复'],
-    icon: 'heart-filled',
-    enablement: 'swarmscope.faults && swarmscope.real != true',
-    changes: 'swarm',
-  },
+  ...faultCommands,
   showNetworkDb: {
     title: ['Show NetworkDB (Gossip)', '显示 NetworkDB（gossip）'],
     icon: 'database',

@@ -1,6 +1,6 @@
 import type { CommandName } from './commands';
-import { whenDesktop, whenSimulated } from './commands';
 import { composeFileName } from './compose-file-name';
+import { whenDesktop, whenSimulated } from './conditions';
 import type { Text } from './text';
 
 export const submenus = {

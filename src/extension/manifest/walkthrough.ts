@@ -1,5 +1,5 @@
 import type { CommandName } from './commands';
-import { whenDesktop } from './commands';
+import { whenDesktop } from './conditions';
 import type { Text, Texts } from './text';
 
 /** The ID by which the editor opens the walkthrough. */

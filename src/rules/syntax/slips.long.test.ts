@@ -143,7 +143,7 @@ it.each([
   ['    replicas: 2', 'Move "replicas" under "deploy"'],
   ['    mem_limit: 1G', expect.stringContaining('deploy.resources')],
   ['    user: 1000', 'Change to "1000"'],
-  ['    user: "me', undefined],
+  ['    user: "me', 'Add the closing "'],
   ['   user: 1000', undefined],
 ])('%j after the variables doesn’t become one of them', (line, title) => {
   expect(repair(afterVariables(line)).title).toEqual(title);

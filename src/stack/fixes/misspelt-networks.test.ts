@@ -10,12 +10,12 @@ services:
 `;
 
 it.each([
-  ['in the server’s list', stack('backend: {}', '[backend]', '[bakend]')],
-  ['in the server’s mapping', stack('backend: {}', '[backend]', '{bakend: {aliases: [cache]}}')],
-  ['in the client', stack('backend: {}', '[bakend]', '[backend]')],
-  ['and declared', stack('backend: {}, bakend: {}', '[backend]', '[bakend]')],
-])('a network that is misspelt %s is corrected there, and no fix copies it', (_, text) => {
-  const { services } = applyFirstFix('no-shared-network', text);
+  ['in the server’s list', stack('backend: {}', '[backend]', '[bakend]'), 'undeclared'],
+  ['in the server’s mapping', stack('backend: {}', '[backend]', '{bakend: {aliases: [cache]}}'), 'undeclared'],
+  ['in the client', stack('backend: {}', '[bakend]', '[backend]'), 'undeclared'],
+  ['and declared', stack('backend: {}, bakend: {}', '[backend]', '[bakend]'), 'no-shared-network'],
+])('a network that is misspelt %s is corrected there, and no fix copies it', (_, text, code) => {
+  const { services } = applyFirstFix(code, text);
   const titles = checkTexts(text).flatMap(({ fixes }) => fixes.map(({ title }) => english(title)));
 
   expect([services.api, services.db].map((one) => Object.keys(one?.networks ?? {}))).toEqual([

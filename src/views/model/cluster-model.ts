@@ -1,5 +1,5 @@
 import { isEqual } from 'es-toolkit/predicate';
-import type { EventMessage, LabClock } from '../../api';
+import type { LabClock } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { eraOfRelease } from '../../simulation/network/eras/era';
 import { AssumedImages } from './assumed-images';
@@ -46,7 +46,6 @@ export class ClusterModel {
   readonly objects = new ClusterState();
   readonly #client: EngineClient;
   readonly #listeners = new Set<(change: Change) => void>();
-  readonly #configListeners = new Set<(name: string) => void>();
   #state: ModelState = 'stopped';
   #failure = '';
   #swarm = 'inactive';
@@ -273,12 +272,6 @@ export class ClusterModel {
     this.#refreshSoon();
   }
 
-  /** Calls the listener with the name of each config that changes, also if `data` leaves it out. */
-  onConfigEvent(listener: (name: string) => void): () => void {
-    this.#configListeners.add(listener);
-    return () => this.#configListeners.delete(listener);
-  }
-
   /** Makes the views redraw, although no object has changed. */
   redraw(): void {
     this.#emit({ ...noChange(), clock: true });
@@ -299,7 +292,7 @@ export class ClusterModel {
       signal,
       () => this.#client.system.events({ signal }),
       (event) => {
-        if (isDataType(event.Type)) this.#takeDataEvent(event);
+        if (isDataType(event.Type)) this.data.takeEvent(event, this.simulated && this.objects.services.size === 0);
         return this.#stale.addEvent(event);
       },
     );
@@ -308,13 +301,6 @@ export class ClusterModel {
       () => this.#client.lab.changes(signal),
       (change) => this.#stale.addLabChanges(change),
     );
-  }
-
-  #takeDataEvent({ Type, Actor }: EventMessage): void {
-    this.data.touch();
-    // Without a service, only the listing shows that the simulated swarm is no longer empty.
-    if (this.simulated && this.objects.services.size === 0) this.data.follow();
-    if (Type === 'config') for (const listener of this.#configListeners) listener(Actor.Attributes?.name ?? '');
   }
 
   /** `take` marks stale objects, and returns true if there are any. */

@@ -1,4 +1,5 @@
 import { isEqual } from 'es-toolkit/predicate';
+import type { EventMessage } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { isRecord } from '../../formats/collections';
 import { withoutRecords } from '../../stack/releases/labels';
@@ -31,6 +32,7 @@ export class DataListing {
   revision = 0;
   #objects: readonly DataObject[] = [];
   readonly #readSoon = batched(() => this.read(), batchDelay);
+  readonly #configListeners = new Set<(name: string) => void>();
   #begun = 0;
   /** The sequence number of the newest outdated listing. Results with this or a lower number are ignored. */
   #taken = 0;
@@ -76,6 +78,19 @@ export class DataListing {
   /** Schedules a new listing, because objects may have changed. */
   touch(): void {
     if (this.#begun > 0) this.#readSoon();
+  }
+
+  /** Takes an event of the engine. In a simulation without services, only a listing shows that it is no longer empty. */
+  takeEvent({ Type, Actor }: EventMessage, isEmptySimulation: boolean): void {
+    this.touch();
+    if (isEmptySimulation) this.follow();
+    if (Type === 'config') for (const listener of this.#configListeners) listener(Actor.Attributes?.name ?? '');
+  }
+
+  /** Calls the listener with the name of each config that changes, also of a release's record, which isn't listed. */
+  onConfigEvent(listener: (name: string) => void): () => void {
+    this.#configListeners.add(listener);
+    return () => this.#configListeners.delete(listener);
   }
 
   clear(): void {

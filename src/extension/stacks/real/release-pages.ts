@@ -77,7 +77,7 @@ class ReleasePage {
       { dispose: app.model.onDidChange(this.#followSoon) },
       this.panel.onDidChangeViewState(this.#followSoon),
       // Another client's result changes only the record.
-      { dispose: app.model.onConfigEvent((name) => isRecordName(stack, name) && this.#readAgainSoon()) },
+      { dispose: app.model.data.onConfigEvent((name) => isRecordName(stack, name) && this.#readAgainSoon()) },
       onDidRecord((recorded) => recorded === stack && this.#readAgainSoon()),
     ];
     this.panel.onDidDispose(() => {
