@@ -25,7 +25,10 @@ configs: {notes: {file: README.md}}
 `;
 
 /** VS Code sorts the palette by the whole label, so its own commands of these names come before "Swarmscope: …". */
-const wonByEditor = ['Go to File', 'Inspect', 'Undo', 'Redo', 'Swarm Time', 'Settings'];
+const wonByEditor = ['Go to File', 'Inspect', 'Undo', 'Redo', 'Settings'];
+
+/** "Swarm" also matches "Swarmscope", so the commands that this one lists come before it. */
+const listOfOthers = 'Swarm Time';
 
 const keywordsAndDots = /…| \(.*\)$/g;
 
@@ -80,7 +83,7 @@ export default async function walk(workbench, step) {
     for (const [title, first] of found) {
       const label = `Swarmscope: ${title}`;
       const typed = title.replace(keywordsAndDots, '');
-      if (first === label) continue;
+      if (first === label || typed === listOfOthers) continue;
 
       const isOurs = (one) => !wonByEditor.includes(typed) || one.startsWith('Swarmscope: ');
       await workbench.until(async () => (await workbench.commands(typed)).find(isOurs) === label, `${label} first`);
