@@ -126,6 +126,8 @@ export default async function walk(workbench, step) {
     await workbench.runCommand('View: Close All Editors');
     await run('Open the Page of a Service', 'shop_api');
     await workbench.webview('#service h1');
+    // In a browser, VS Code saves its open tabs only every five seconds.
+    await workbench.page.waitForTimeout(7_000);
     await workbench.reload();
     await workbench.webview('#service h1:has-text("shop_api")');
     await shots('reloaded');
