@@ -110,8 +110,15 @@ export default async function walk(workbench, step) {
     await repair('variable', /^Indent the line directly under "environment"/);
   });
 
+  await step('a lost bracket has one entry on its line, and comes back', async () => {
+    await eraseAt(8, 26);
+    await expectOnly('lacks a closing ]', 8);
+    await repair('bracket', /^Add the closing \]/);
+  });
+
   await step('the last commit repairs what no small edit can', async () => {
     await eraseAt(8, 26);
+    await typeAt(8, 14, '[');
     await problem('yaml-syntax').waitFor();
     await workbench.press('F8', 'Escape');
     await repair('commit', /^Restore line 8 from the last commit/);

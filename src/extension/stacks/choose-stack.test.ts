@@ -72,7 +72,7 @@ it('a base file keeps its override only on the swarm where they ran together', a
 it('the project supplies name and files, and a real swarm gets only the variables that were chosen', async () => {
   const project = 'stacks: {store: [stack.yml, ops/prod.yml]}\nvariables: ';
   editor.files.set('/shop/swarmscope.yml', `${project}a.env`).set('/shop/a.env', 'SHOP=a').set('/shop/b.env', 'SHOP=b');
-  const context = { secrets: { get: state.get, store: state.update } };
+  const context = { secrets: { get: state.get, store: state.update }, workspaceState: state };
   const variables = new StackVariables({ context, model: { onDidChange() {} } } as unknown as App);
   const valueOn = async (where: typeof swarm) => (await variables.of(await choose({ stack: 'store' }), where)).env.SHOP;
 

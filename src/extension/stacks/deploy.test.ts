@@ -188,7 +188,7 @@ beforeAll(async () => {
     model,
     connections: noConnections,
     onWillSwitch: () => ({ dispose() {} }),
-    context: { secrets, globalState: { get: () => ({}) } },
+    context: { secrets, globalState: { get: () => ({}) }, workspaceState: { get() {}, async update() {} } },
   } as unknown as App;
   Object.assign(documents, { variables: new StackVariables(app) });
 });

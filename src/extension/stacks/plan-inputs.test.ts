@@ -32,8 +32,10 @@ function write(name: string, text: string): void {
   fileChanges.fire(Uri.file(name));
 }
 
+const context = { secrets: { get: async () => undefined }, workspaceState: { get() {} } };
+
 /** Reads a plan's inputs, and returns a function that waits until exactly these changes are reported. */
-async function planned(app = { model, context: { secrets: { get: async () => undefined } } } as unknown as App) {
+async function planned(app = { model, context } as unknown as App) {
   const file = vscode.Uri.file('/here/shop.yml');
   const store = new StackVariables(app);
   const inputs = new PlanInputs(app, store, file, await store.of(file), { swarm, cluster: await readCluster(client) });
