@@ -15,7 +15,8 @@ import type { Row } from '../../views/model/rows/rows';
 import type { App } from '../app';
 import { withoutLab } from '../cluster/real';
 import type { Command } from '../manifest/commands';
-import { commands, whenSimulated } from '../manifest/commands';
+import { commands } from '../manifest/commands';
+import { whenSimulated } from '../manifest/conditions';
 import { joinNetworks } from '../repair/apply-steps';
 import type { StackDocuments } from '../stack-files/documents';
 import { deploy } from '../stacks/deploy';
@@ -437,7 +438,7 @@ const pair = (tag: string) => `a: {image: "nginx:${tag}"}, b: {image: "nginx:${t
 
 it('a deployment checks all its services before the first write, and names what it sent if it stops later', async () => {
   await eventsOf(deployFile('two', pair('1.27')), accept);
-  expect(editor.detail).toMatch(/^On the real swarm prod: .*\(Files: shop\.yml\)\n/);
+  expect(editor.detail).toMatch(/^On the real swarm prod: .*\nFiles: shop\.yml\n/);
   const rival = labels('services', 'two_b');
   expect(await eventsOf(deployFile('two', pair('1.28')), acceptAfter(rival))).toEqual(stopped);
 

@@ -1,6 +1,14 @@
+import {
+  whenDesktop,
+  whenInUse,
+  whenOwnDocker,
+  whenServicesRun,
+  whenSimulated,
+  whenStackFile,
+  whenStacksRun,
+} from './conditions';
+import { faultCommands } from './fault-commands';
 import type { Text } from './text';
-
-export const whenSimulated = 'swarmscope.real != true';
 
 export interface Command {
   readonly title: Text;
@@ -9,8 +17,8 @@ export interface Command {
   /** The `when` condition under which the command is enabled. */
   readonly enablement?: string;
   /**
-   * The `when` condition under which the palette lists the command. With `false`, only rows, views and menus offer it,
-   * or the list of another command, whose title then has its keywords.
+   * The `when` condition under which the command has something to work on, so that the palette lists it. `false` is for
+   * a command that needs the argument of a row or a button, or whose work another command of the palette does.
    */
   readonly palette?: string | false;
   /**
@@ -21,12 +29,6 @@ export interface Command {
   /** The shortcut's key after Ctrl+K (Cmd+K on a Mac). It works only in our own views and tabs. */
   readonly key?: string;
 }
-
-/** The `when` condition for a desktop editor. A browser has neither sockets nor Docker contexts. */
-export const whenDesktop = '!swarmscope.web';
-
-const whenServicesRun = 'swarmscope.hasServices';
-const whenStacksRun = 'swarmscope.stacks';
 
 /** The extension's commands, by their IDs without the prefix `swarmscope.`. */
 export const commands = {
@@ -60,7 +62,12 @@ export const commands = {
   doLessonStep: { title: ['Do It for Me', '替我完成'], palette: false },
   showLessonHint: { title: ['Show a Hint', '显示提示'], palette: false },
   createNetwork: { title: ['Create Network…', '创建网络…'], icon: 'add', changes: 'swarm' },
-  removeNetwork: { title: ['Remove Network…', '删除网络…'], icon: 'trash', changes: 'swarm', palette: false },
+  removeNetwork: {
+    title: ['Remove Network…', '删除网络…'],
+    icon: 'trash',
+    changes: 'swarm',
+    palette: 'swarmscope.hasOwnNetworks',
+  },
   createService: { title: ['Create Service…', '创建服务…'], icon: 'add', key: 'a', changes: 'swarm' },
   scaleService: {
     title: ['Scale Service…', '伸缩服务…'],
@@ -85,9 +92,13 @@ export const commands = {
     title: ['Add the Missing Variable…', '添加缺少的变量…'],
     icon: 'key',
     changes: 'swarm',
-    palette: false,
+    palette: whenServicesRun,
   },
-  showRollout: { title: ['Plan or Watch Rolling Update', '规划或观看滚动更新'], icon: 'play-circle', palette: false },
+  showRollout: {
+    title: ['Watch or Plan Rolling Update', '观看或规划滚动更新'],
+    icon: 'play-circle',
+    palette: whenServicesRun,
+  },
   restartService: {
     title: ['Restart All Tasks', '重启所有任务'],
     icon: 'debug-restart',
@@ -107,38 +118,79 @@ export const commands = {
     palette: whenServicesRun,
   },
   removeService: { title: ['Remove Service…', '删除服务…'], icon: 'trash', changes: 'swarm', palette: whenServicesRun },
-  showService: { title: ['Open the Page of a Service', '打开服务页面'], icon: 'layers', palette: false },
-  openServiceFile: { title: ['Go to File', '转到文件'], icon: 'go-to-file', palette: false },
+  showService: { title: ['Open the Page of a Service', '打开服务页面'], icon: 'layers', palette: whenServicesRun },
+  openServiceFile: { title: ['Go to File', '转到文件'], icon: 'go-to-file', palette: whenServicesRun },
   openInBrowser: { title: ['Open in Browser', '在浏览器中打开'], icon: 'link-external', palette: false },
   goToService: { title: ['Go to Service…', '转到服务…'], icon: 'search', palette: whenServicesRun },
-  filterServices: { title: ['Filter Services…', '筛选服务…'], icon: 'filter', palette: false },
-  clearServiceFilter: { title: ['Clear the Filter', '清除筛选'], icon: 'filter-filled', palette: false },
-  listServices: { title: ['Show as a List', '显示为列表'], icon: 'list-flat', palette: false },
-  groupServices: { title: ['Group by Stack', '按堆栈分组'], icon: 'list-tree', palette: false },
+  filterServices: { title: ['Filter Services…', '筛选服务…'], icon: 'filter', palette: whenServicesRun },
+  clearServiceFilter: {
+    title: ['Clear the Filter', '清除筛选'],
+    icon: 'filter-filled',
+    palette: 'swarmscope.servicesFiltered',
+  },
+  listServices: {
+    title: ['Show as a List', '显示为列表'],
+    icon: 'list-flat',
+    palette: `${whenStacksRun} && !swarmscope.servicesFlat`,
+  },
+  groupServices: {
+    title: ['Group by Stack', '按堆栈分组'],
+    icon: 'list-tree',
+    palette: `${whenStacksRun} && swarmscope.servicesFlat`,
+  },
   createSecret: { title: ['Create Secret…', '创建机密…'], icon: 'add', changes: 'swarm' },
-  addSecretToService: { title: ['Add to a Service…', '添加到服务…'], icon: 'add', changes: 'swarm', palette: false },
+  addSecretToService: {
+    title: ['Add to a Service… (Secret, Config)', '添加到服务…（机密、配置）'],
+    icon: 'add',
+    changes: 'swarm',
+    palette: `${whenServicesRun} && (swarmscope.hasSecrets || swarmscope.hasConfigs)`,
+  },
   rotateSecret: {
     title: ['Rotate Secret…', '轮换机密…'],
     icon: 'sync',
     changes: 'swarm',
-    palette: 'swarmscope.usesSecrets',
+    palette: 'swarmscope.hasSecrets',
   },
-  removeSecret: { title: ['Remove Secret…', '删除机密…'], icon: 'trash', changes: 'swarm', palette: false },
+  removeSecret: {
+    title: ['Remove Secret…', '删除机密…'],
+    icon: 'trash',
+    changes: 'swarm',
+    palette: 'swarmscope.hasSecrets',
+  },
   createConfig: { title: ['Create Config…', '创建配置…'], icon: 'add', changes: 'swarm' },
-  showConfig: { title: ['Show Content of Config', '显示配置的内容'], icon: 'go-to-file', palette: false },
-  rotateConfig: { title: ['Rotate Config…', '轮换配置…'], icon: 'sync', changes: 'swarm', palette: false },
-  removeConfig: { title: ['Remove Config…', '删除配置…'], icon: 'trash', changes: 'swarm', palette: false },
-  createVolume: { title: ['Create Volume…', '创建卷…'], icon: 'add', changes: 'swarm', palette: false },
-  removeVolume: { title: ['Remove Volume…', '删除卷…'], icon: 'trash', changes: 'swarm', palette: false },
+  showConfig: {
+    title: ['Show Content of Config', '显示配置的内容'],
+    icon: 'go-to-file',
+    palette: 'swarmscope.hasConfigs',
+  },
+  rotateConfig: {
+    title: ['Rotate Config…', '轮换配置…'],
+    icon: 'sync',
+    changes: 'swarm',
+    palette: 'swarmscope.hasConfigs',
+  },
+  removeConfig: {
+    title: ['Remove Config…', '删除配置…'],
+    icon: 'trash',
+    changes: 'swarm',
+    palette: 'swarmscope.hasConfigs',
+  },
+  createVolume: { title: ['Create Volume…', '创建卷…'], icon: 'add', changes: 'swarm', palette: whenInUse },
+  removeVolume: {
+    title: ['Remove Volume…', '删除卷…'],
+    icon: 'trash',
+    changes: 'swarm',
+    palette: 'swarmscope.hasVolumes',
+  },
   showEvents: { title: ['Show Events', '显示事件'], icon: 'pulse' },
   newStack: { title: ['New Stack File (Create Stack from Snippets)', '新建堆栈文件（代码片段）'], icon: 'new-file' },
-  showStackYaml: { title: ['Show YAML', '显示 YAML'], icon: 'file-code', palette: false },
+  showStackYaml: { title: ['Show YAML', '显示 YAML'], icon: 'file-code', palette: whenStacksRun },
   runHere: {
     title: ['Run It Here (add what is missing)', '在此运行（补齐缺少的内容）'],
     icon: 'play',
     enablement: 'swarmscope.real != true',
     changes: 'swarm',
-    palette: 'swarmscope.stackFile',
+    palette: whenStackFile,
   },
   runAllStacks: {
     title: ['Run All Stacks', '运行所有堆栈'],
@@ -149,8 +201,12 @@ export const commands = {
   deployStack: { title: ['Deploy Stack', '部署堆栈'], icon: 'rocket', changes: 'swarm' },
   planStack: { title: ['Plan Stack', '预演堆栈'], icon: 'checklist' },
   showConnections: { title: ['Show Map', '显示连接图'], icon: 'map', key: 'g' },
-  previewConnections: { title: ['Preview Map', '预览连接图'], icon: 'open-preview', palette: false },
-  repairConnection: { title: ['Fix Connection…', '修复连接…'], icon: 'wrench', palette: false },
+  previewConnections: { title: ['Preview Map', '预览连接图'], icon: 'open-preview', palette: whenStackFile },
+  repairConnection: {
+    title: ['Fix Connection…', '修复连接…'],
+    icon: 'wrench',
+    palette: 'swarmscope.hasBrokenConnections',
+  },
   convertComposeFile: {
     title: ['Convert a Compose File to a Stack', '将 Compose 文件转换为堆栈'],
     icon: 'arrow-swap',
@@ -158,17 +214,17 @@ export const commands = {
   readImages: {
     title: ['Read Images from Their Registries', '从镜像仓库读取镜像信息'],
     icon: 'cloud-download',
-    palette: 'swarmscope.stackFile',
+    palette: whenStackFile,
   },
   choosePlanCluster: {
-    title: ['Choose the Swarm for Plans…', '选择预演所用的集群…'],
+    title: ['Set the Swarm for Plans…', '预演所用的集群…'],
     icon: 'server-environment',
-    palette: false,
+    palette: whenStackFile,
   },
   chooseVariables: {
     title: ['Choose Variables…', '选择变量…'],
     icon: 'symbol-variable',
-    palette: false,
+    palette: whenStackFile,
   },
   choosePlanVariables: { title: ['Choose Variables for the Plan…', '选择预演所用的变量…'], palette: false },
   showDifferences: {
@@ -176,21 +232,25 @@ export const commands = {
     icon: 'diff',
     palette: whenStacksRun,
   },
-  showReleases: { title: ['Show Releases', '显示发布记录'], icon: 'history', palette: false },
+  showReleases: {
+    title: ['Show Releases', '显示发布记录'],
+    icon: 'history',
+    palette: `${whenStacksRun} && swarmscope.real`,
+  },
   removeStack: { title: ['Remove Stack', '移除堆栈'], icon: 'trash', changes: 'swarm', palette: whenStacksRun },
-  openStackFile: { title: ['Open Stack File', '打开堆栈文件'], icon: 'go-to-file', palette: false },
+  openStackFile: { title: ['Open Stack File', '打开堆栈文件'], icon: 'go-to-file', palette: whenStacksRun },
   nameStack: {
     title: ['Set Stack Name of File…', '为文件的堆栈命名…'],
     icon: 'tag',
-    palette: false,
+    palette: whenStackFile,
   },
-  ignoreStackFile: { title: ['This Isn’t a Stack File', '这不是堆栈文件'], palette: 'swarmscope.stackFile' },
+  ignoreStackFile: { title: ['This Isn’t a Stack File', '这不是堆栈文件'], palette: whenStackFile },
   treatAsStackFile: {
     title: ['Treat as a Stack File', '视为堆栈文件'],
     palette: '!swarmscope.stackFile && editorLangId =~ /^(yaml|dockercompose)$/',
   },
   drainNode: { title: ['Drain Node', '排空节点'], icon: 'sign-out', changes: 'swarm' },
-  pauseNode: { title: ['Pause Node', '暂停节点'], icon: 'debug-pause', changes: 'swarm', palette: false },
+  pauseNode: { title: ['Pause Node', '暂停节点'], icon: 'debug-pause', changes: 'swarm', palette: whenInUse },
   activateNode: {
     title: ['Activate Node', '启用节点'],
     icon: 'play',
@@ -201,17 +261,16 @@ export const commands = {
     title: ['Promote Node to Manager', '提升为管理节点'],
     icon: 'arrow-up',
     changes: 'swarm',
-    palette: false,
   },
   demoteNode: {
     title: ['Demote Node to Worker', '降级为工作节点'],
     icon: 'arrow-down',
     changes: 'swarm',
-    palette: false,
+    palette: 'swarmscope.hasSeveralManagers',
   },
-  editNodeLabels: { title: ['Edit Node Labels…', '编辑节点标签…'], icon: 'tag', changes: 'swarm', palette: false },
+  editNodeLabels: { title: ['Edit Node Labels…', '编辑节点标签…'], icon: 'tag', changes: 'swarm' },
   addNode: { title: ['Add Node…', '添加节点…'], icon: 'add', enablement: whenSimulated, changes: 'swarm' },
-  removeNode: { title: ['Remove Node…', '移除节点…'], icon: 'trash', changes: 'swarm', palette: false },
+  removeNode: { title: ['Remove Node…', '移除节点…'], icon: 'trash', changes: 'swarm' },
   powerOffNode: {
     title: ['Power Node Off', '关闭节点电源'],
     icon: 'plug',
@@ -226,16 +285,16 @@ export const commands = {
     palette: 'swarmscope.hasNodesOff',
   },
   showTopology: { title: ['Show Map', '显示连接图'], icon: 'map', palette: false },
-  inspect: { title: ['Inspect', '检视'], icon: 'json', palette: false },
+  inspect: { title: ['Inspect', '检视'], icon: 'json', palette: whenInUse },
   showLogs: { title: ['Show Logs', '显示日志'], icon: 'output', palette: whenServicesRun },
   explainTask: {
     title: ['Why Here, Why Pending?', '为何在此，为何等待？'],
     icon: 'question',
-    palette: false,
+    palette: whenServicesRun,
   },
   diagnose: { title: ['Diagnose This Swarm', '诊断此集群'], icon: 'pulse' },
-  copyName: { title: ['Copy Name', '复制名称'], icon: 'copy', palette: false },
-  copyId: { title: ['Copy ID', '复制 ID'], icon: 'copy', palette: false },
+  copyName: { title: ['Copy Name', '复制名称'], icon: 'copy', palette: whenInUse },
+  copyId: { title: ['Copy ID', '复制 ID'], icon: 'copy', palette: whenInUse },
   initSwarm: {
     title: ['Create a Swarm', '创建集群'],
     icon: 'rocket',
@@ -265,28 +324,28 @@ export const commands = {
     icon: 'debug-pause',
     enablement: whenSimulated,
     changes: 'time',
-    palette: false,
+    palette: `${whenInUse} && swarmscope.time == running`,
   },
   resumeTime: {
     title: ['Resume Time', '恢复时间'],
     icon: 'debug-continue',
     enablement: whenSimulated,
     changes: 'time',
-    palette: false,
+    palette: 'swarmscope.time == paused',
   },
   stepTime: {
     title: ['Step Time to the Next Event', '将时间推进到下一事件'],
     icon: 'debug-step-over',
     enablement: whenSimulated,
     changes: 'time',
-    palette: false,
+    palette: 'swarmscope.time == paused',
   },
   setSpeed: {
     title: ['Set Speed of Time…', '设置时间速度…'],
     icon: 'dashboard',
     enablement: whenSimulated,
     changes: 'time',
-    palette: false,
+    palette: whenInUse,
   },
   timeActions: {
     title: ['Swarm Time… (Pause, Resume, Step, Speed, Timeline)', '集群时间…（暂停、恢复、步进、速度、时间线）'],
@@ -298,23 +357,26 @@ export const commands = {
     icon: 'trash',
     enablement: 'swarmscope.real != true && swarmscope.file != true',
     changes: 'swarm',
-    palette: false,
+    palette: whenInUse,
   },
   exportCluster: { title: ['Share This Swarm…', '分享此集群…'], icon: 'export', enablement: whenSimulated },
-  openSettings: { title: ['Settings', '设置'], icon: 'settings-gear', palette: false },
-  showTimeline: { title: ['Show Timeline', '显示时间线'], icon: 'history', enablement: whenSimulated, palette: false },
+  openSettings: { title: ['Settings', '设置'], icon: 'settings-gear', palette: whenInUse },
+  showTimeline: {
+    title: ['Show Timeline', '显示时间线'],
+    icon: 'history',
+    enablement: whenSimulated,
+    palette: whenInUse,
+  },
   backToNow: {
     title: ['Back to Now', '回到现在'],
     icon: 'debug-continue',
     enablement: 'swarmscope.time == past',
-    palette: false,
   },
   continueFromHere: {
     title: ['Continue from Here', '从此处继续'],
     icon: 'repo-forked',
     enablement: 'swarmscope.time == past',
     changes: 'swarm',
-    palette: false,
   },
   showHistory: {
     title: ['Show in Timeline', '在时间线中显示'],
@@ -344,16 +406,15 @@ export const commands = {
     icon: 'run-all',
     enablement: 'resourceLangId == shellscript',
   },
-  useInTerminals: { title: ['Use in Terminals', '在终端中使用'], icon: 'terminal', palette: false },
+  useInTerminals: { title: ['Use in Terminals', '在终端中使用'], icon: 'terminal', palette: whenOwnDocker },
   stopUsingInTerminals: {
     title: ['Stop Using in Terminals', '停止在终端中使用'],
     enablement: 'swarmscope.terminals',
-    palette: false,
   },
   chooseTerminalNode: {
     title: ['Choose Node for Terminals…', '选择终端使用的节点…'],
     icon: 'terminal',
-    palette: false,
+    palette: whenOwnDocker,
   },
   useNodeInTerminals: {
     title: ['Use Node in Terminals…', '在终端中使用节点…'],
@@ -365,11 +426,11 @@ export const commands = {
     title: ['Open Terminal for Node…', '为节点打开终端…'],
     icon: 'terminal',
     enablement: whenSimulated,
-    palette: false,
+    palette: whenOwnDocker,
   },
-  createDockerContext: { title: ['Create Docker Context', '创建 Docker 上下文'], palette: false },
-  removeDockerContext: { title: ['Remove Docker Context', '删除 Docker 上下文'], palette: false },
-  copyDockerHost: { title: ['Copy DOCKER_HOST', '复制 DOCKER_HOST'], icon: 'copy', palette: false },
+  createDockerContext: { title: ['Create Docker Context', '创建 Docker 上下文'], palette: whenOwnDocker },
+  removeDockerContext: { title: ['Remove Docker Context', '删除 Docker 上下文'], palette: whenOwnDocker },
+  copyDockerHost: { title: ['Copy DOCKER_HOST', '复制 DOCKER_HOST'], icon: 'copy', palette: whenOwnDocker },
   terminalActions: {
     title: ['Use Your Own Docker Command…', '使用您自己的 Docker 命令…'],
     icon: 'terminal',
@@ -379,7 +440,7 @@ export const commands = {
     title: ['Open Shell in Container', '在容器中打开 Shell'],
     icon: 'terminal',
     changes: 'swarm',
-    palette: false,
+    palette: whenServicesRun,
   },
   connectReal: { title: ['Connect to a Real Swarm…', '连接到真实集群…'], icon: 'plug', palette: whenDesktop },
   openTwin: {
@@ -418,7 +479,7 @@ export const commands = {
     icon: 'play',
     enablement: whenSimulated,
     changes: 'swarm',
-    palette: false,
+    palette: 'swarmscope.hasNodesOff',
   },
   showExperiments: {
     title: ['Guided Experiments', '引导式实验'],
@@ -427,142 +488,12 @@ export const commands = {
     palette: false,
   },
   runChaos: { title: ['Run Chaos on a Copy…', '在模拟环境中制造混沌…'], icon: 'flame', palette: whenServicesRun },
-  addFault: {
-    title: ['Break Something… (Partition, Crash, Packet Loss)', '制造故障…（网络分区、崩溃、丢包）'],
-    icon: 'zap',
-    enablement: whenSimulated,
-    changes: 'swarm',
-  },
-  cutNode: {
-    title: ['Cut Node Off…', '切断节点…'],
-    icon: 'debug-disconnect',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: false,
-  },
-  slowNode: {
-    title: ['Slow Node Down…', '减慢节点…'],
-    icon: 'watch',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: false,
-  },
-  closePort: {
-    title: ['Close a Port…', '关闭端口…'],
-    icon: 'shield',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: false,
-  },
-  dropLargePackets: {
-    title: ['Drop Large Packets…', '丢弃大数据包…'],
-    icon: 'pulse',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: false,
-  },
-  breakChecksums: {
-    title: ['Break Checksum Offload…', '破坏校验和卸载…'],
-    icon: 'pulse',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: false,
-  },
-  removeIpvs: {
-    title: ['Take IPVS Away…', '移除 IPVS…'],
-    icon: 'pulse',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: false,
-  },
-  leaveStaleRecord: {
-    title: ['Leave a Stale Record…', '留下过期记录…'],
-    icon: 'history',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: false,
-  },
-  losePackets: {
-    title: ['Lose Packets…', '丢包…'],
-    icon: 'pulse',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: false,
-  },
-  splitCluster: {
-    title: ['Split the Swarm…', '分割集群…'],
-    icon: 'debug-disconnect',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: false,
-  },
-  slowPulls: {
-    title: ['Slow Pulls…', '减慢拉取…'],
-    icon: 'cloud',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: false,
-  },
-  failPull: {
-    title: ['Fail Pulls of an Image…', '使镜像拉取失败…'],
-    icon: 'cloud',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: false,
-  },
-  registryDown: {
-    title: ['Turn Off the Registry', '关闭镜像仓库'],
-    icon: 'cloud',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: false,
-  },
-  storeDown: {
-    title: ['Turn Off the Key-Value Store', '关闭键值存储'],
-    icon: 'database',
-    enablement: `${whenSimulated} && swarmscope.oldEra`,
-    changes: 'swarm',
-    palette: false,
-  },
-  upstreamDown: {
-    title: ['Turn Off the Upstream DNS', '关闭上游 DNS'],
-    icon: 'globe',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: false,
-  },
-  crashContainer: {
-    title: ['Crash Container', '使容器崩溃'],
-    icon: 'flame',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: false,
-  },
-  makeUnhealthy: {
-    title: ['Make Container Unhealthy', '使容器不健康'],
-    icon: 'heart',
-    enablement: whenSimulated,
-    changes: 'swarm',
-    palette: false,
-  },
-  healFault: {
-    title: ['Heal', '恢复'],
-    icon: 'discard',
-    enablement: 'swarmscope.faults && swarmscope.real != true',
-    changes: 'swarm',
-    palette: false,
-  },
-  healAll: {
-    title: ['Heal Everything', '全部恢复'],
-    icon: 'heart-filled',
-    enablement: 'swarmscope.faults && swarmscope.real != true',
-    changes: 'swarm',
-  },
+  ...faultCommands,
   showNetworkDb: {
     title: ['Show NetworkDB (Gossip)', '显示 NetworkDB（gossip）'],
     icon: 'database',
     enablement: whenSimulated,
-    palette: false,
+    palette: whenInUse,
   },
   compareNodes: { title: ['Compare Nodes (Gossip)', '比较各节点（gossip）'], icon: 'table', enablement: whenSimulated },
   sendHttp: {

@@ -1,6 +1,6 @@
 import type { CommandName } from './commands';
-import { whenDesktop, whenSimulated } from './commands';
 import { composeFileName } from './compose-file-name';
+import { whenDesktop, whenSimulated } from './conditions';
 import type { Text } from './text';
 
 export const submenus = {
@@ -109,7 +109,7 @@ const data: readonly (Entry & ObjectEntry)[] = [
         { command: 'createSecret', row: / secrets /, group },
         { command: 'createConfig', row: / configs /, group },
         { command: 'createVolume', row: / volumes /, group },
-        { command: 'addSecretToService', row: / secret /, group },
+        { command: 'addSecretToService', row: / (secret|config) /, group },
         { command: 'rotateSecret', row: / secret /, group },
         { command: 'rotateConfig', row: / config /, group },
         { command: 'showConfig', row: / config /, group },

@@ -292,7 +292,7 @@ export class ClusterModel {
       signal,
       () => this.#client.system.events({ signal }),
       (event) => {
-        if (isDataType(event.Type)) this.data.touch();
+        if (isDataType(event.Type)) this.data.takeEvent(event, this.simulated && this.objects.services.size === 0);
         return this.#stale.addEvent(event);
       },
     );
