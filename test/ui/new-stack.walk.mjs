@@ -120,7 +120,7 @@ export default async function walk(workbench, step) {
     await insert('swarm-redis', 4, 'redis:8');
     await insert('swarm-behind-traefik', 5, 'whoami');
     await shows('routers.app.tls.certresolver=letsencrypt');
-    await insert('swarm-update-no-outage', 3, 'start-first');
+    await insert('swarm-resources', 2, 'reservations');
     assert.ok((await workbench.lines()).includes('  app:'));
 
     await workbench.press('Backspace', 'Backspace');
