@@ -19,7 +19,10 @@ const proxy = (...flags: string[]) => ({
   command: ['--providers.swarm.refreshseconds=1', '--entrypoints.web.address=:80', '--accesslog=true', ...flags],
   volumes: ['/var/run/docker.sock:/var/run/docker.sock'],
 });
-const labels = ['traefik.http.routers.web.rule=PathPrefix(`/`)', 'traefik.http.services.web.loadbalancer.server.port=80'];
+const labels = [
+  'traefik.http.routers.web.rule=PathPrefix(`/`)',
+  'traefik.http.services.web.loadbalancer.server.port=80',
+];
 const site = { source: 'site', target: '/etc/nginx/conf.d/default.conf' };
 const fileWith = (web: object = {}, traefik = proxy()) => ({
   services: { traefik, visitor, web: { image: 'nginx:1.27', configs: [site], deploy: { labels }, ...web } },

@@ -123,7 +123,7 @@ export default async function walk(workbench, step) {
     await insert('swarm-resources', 2, 'reservations');
     assert.ok((await workbench.lines()).includes('  app:'));
 
-    await workbench.press('Backspace', 'Backspace');
+    await workbench.press('Backspace', 'Backspace', 'Backspace');
     await type('environment:\n  REDIS_URL: ');
     await accept('redis://redis:6379');
     await shows('# fits on');

@@ -26,14 +26,22 @@ const before = good(-10, 0);
 it.each<[string, Request[], string[]]>([
   ['an error after the first write', [...before, [1, '/', 502]], ['502 /']],
   ['no error from before it', [[-11, '/', 502], ...before], []],
-  ['no page that has only ever failed', [...before, [-0.5, '/old', 500], [1, '/old', 500], [2, '/new', 500]], ['500 /new']],
+  [
+    'no page that has only ever failed',
+    [...before, [-0.5, '/old', 500], [1, '/old', 500], [2, '/new', 500]],
+    ['500 /new'],
+  ],
   ['the rest of an outage that the release ends', [[-1, '/', 500], [1, '/', 500], ...good(2, 5)], ['500 /']],
   ['no error of another stack', [...before, [1, '/', 502, 'blog@swarm']], []],
   ['the proxy’s 404 for a page that worked', [...before, [1, '/', 404, '-'], ...good(9, 12)], ['404 /']],
   ['that 404 also if it began before', [...good(-30, -20), [-9, '/', 404, '-'], [1, '/', 404, '-']], ['404 /']],
   ['no 404 of another site with the same path', [...before, [0.5, '/', 404, '-'], ...good(1, 5)], []],
   ['no 404 of a scanner', [...before, [60, '/.env', 404, '-']], []],
-  ['no 404 for an unknown host that came before too', [...before, [-0.5, '/', 404, '-'], ...good(0, 2), [60, '/', 404, '-']], []],
+  [
+    'no 404 for an unknown host that came before too',
+    [...before, [-0.5, '/', 404, '-'], ...good(0, 2), [60, '/', 404, '-']],
+    [],
+  ],
   ['no 404 of the application', [...before, [1, '/', 404]], []],
 ])('the visitors’ failures have %s', (_, requests, failures) => {
   expect(listFailures(requests)).toEqual(failures);

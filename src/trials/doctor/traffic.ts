@@ -105,7 +105,9 @@ export function listVisitsSince(logs: readonly AccessLog[], { routers }: Traffic
       !isUnrouted(request) && (isOwn || routers.some((router) => `-${request.traefik?.router}`.endsWith(`-${router}`)));
 
     const routed = requests.filter(isOfStack);
-    const working = new Map(routed.flatMap(({ path, status, traefik }) => (status < 400 ? [[path, traefik?.router]] : [])));
+    const working = new Map(
+      routed.flatMap(({ path, status, traefik }) => (status < 400 ? [[path, traefik?.router]] : [])),
+    );
     const broken = new Set(routed.flatMap(({ path, time, isFailure }) => (isFailure && time < start ? path : [])));
 
     // A log may lack the host, and another site may have the same path. Then the page's own route still answers.

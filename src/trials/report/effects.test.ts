@@ -26,7 +26,8 @@ it.each([
 it('names the sites that go down with a proxy', () => {
   const route = { kind: 'route', service: 'web', host: 'web', proxy: 'traefik', url: 'http://shop.test/' };
   const compared = { connections: [route], changes: [], services: [] } as never;
-  const textFor = (name: string) => english(briefOutages({ ...planWith({ rollouts: [briefOutage(name)] }), compared })[0]!.text);
+  const textFor = (name: string) =>
+    english(briefOutages({ ...planWith({ rollouts: [briefOutage(name)] }), compared })[0]!.text);
 
   expect(textFor('traefik')).toMatch(/seconds\. Its sites are down meanwhile: shop\.test/);
   expect(textFor('web')).toMatch(/seconds\.$/);

@@ -1,17 +1,17 @@
 // Words what a change does to tasks.
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { joinSentences } from '../../observation/fixes';
 import type { PlannedRollout } from '../../observation/rollout';
+import { shortList } from '../../observation/swarm-problem';
 import type { Judgement } from '../../problems/judgement';
 import { staleProxy } from '../../rules/updates/stale-proxy';
 import { updateOutage } from '../../rules/updates/update-outage';
+import { isSite, nameSite } from '../connections/logs/visits';
 import { startsTasks } from '../plan/losses';
 import type { Outage } from '../plan/outages';
 import { describeBriefOutage, outagesOf } from '../plan/outages';
 import type { JudgedPlan } from '../plan/plan';
-import { joinSentences } from '../../observation/fixes';
-import { shortList } from '../../observation/swarm-problem';
-import { isSite, nameSite } from '../connections/logs/visits';
 import { listedIn, triedConnections } from '../plan/verdict';
 
 interface BriefOutage {
@@ -40,7 +40,9 @@ export function briefOutages(plan: JudgedPlan): BriefOutage[] {
 
 /** The sites of a proxy go down with it. */
 function describeLostSites({ service, milliseconds }: Outage, plan: JudgedPlan): Message | undefined {
-  const routes = triedConnections(plan).filter((one) => isSite(one) && one.proxy === service && one.service !== service);
+  const routes = triedConnections(plan).filter(
+    (one) => isSite(one) && one.proxy === service && one.service !== service,
+  );
   const sites = shortList([...new Set(routes.map((route) => nameSite(route, undefined)))]);
   return milliseconds && sites ? say('Its sites are down meanwhile: {0}.', sites) : undefined;
 }
