@@ -92,7 +92,7 @@ export function findRisk(spec: ServiceSpec, isCalled: boolean, cluster: ClusterV
   if (isDatabase(container)) return say('it is a database');
   if (Mounts.some(isWritable)) return say('it has writable storage');
   if (workerName.test(spec.Name) || !(isCalled || hasRouteLabels({ Spec: spec })))
-    return say('it is a worker, or nothing is known to call it');
+    return say('it does background work, or nothing is known to call it');
   if (
     identityTemplate.test(JSON.stringify([Env, Hostname, Mounts])) ||
     Configs.some(({ ConfigName }) => templated.includes(ConfigName))

@@ -30,9 +30,9 @@ describe('the choice of the tried services', async () => {
     ['one replica', {}, { replicas: 1 }, /neither start-first/],
     ['a global service', {}, { replicas: undefined, mode: 'global' }, /neither start-first/],
     ['the label', {}, { labels: { ...routeTo(80), 'swarmscope.trial': 'false' } }, /label/],
-    ['no port', {}, { labels: {} }, /worker/],
+    ['no port', {}, { labels: {} }, /background/],
     ['a published port', { ports: ['80:80'] }, { labels: {} }, undefined],
-    ['only a UDP port', { ports: ['53:53/udp'] }, { labels: {} }, /worker/],
+    ['only a UDP port', { ports: ['53:53/udp'] }, { labels: {} }, /background/],
     ['a database', { image: 'postgres:17' }, {}, /database/],
     ['a writable folder', { volumes: ['/data:/data'] }, {}, /storage/],
     ['a read-only folder', { volumes: ['/data:/data:ro'] }, {}, undefined],
@@ -51,7 +51,7 @@ describe('the choice of the tried services', async () => {
     expect(await choose({ web: web(1, {}, { replicas: 3 }), fresh: web(2) })).toEqual([]);
     expect(describeChoices(await choose({ mail_worker: web(2), idle: web(2), web: web(2) })).map(english)).toEqual([
       'Tried first, with one new task beside the running ones and without visitors: shop_web.',
-      'No trial for shop_mail_worker: it is a worker, or nothing is known to call it.',
+      'No trial for shop_mail_worker: it does background work, or nothing is known to call it.',
       'No trial for shop_idle: no task runs now.',
     ]);
   });

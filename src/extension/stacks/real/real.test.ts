@@ -222,9 +222,11 @@ it('Cancel ends the wait without a result, and so does a switch to another swarm
   const { text, buttons } = await release('left', web());
   expect([text, buttons]).toEqual([expect.stringContaining('Its result wasn’t awaited'), ['Roll Back…']]);
 
-  user.onPause = async () => switching.fire();
+  const switched = Promise.withResolvers<void>();
+  user.onPause = async () => switched.resolve(switching.fire());
   editor.notices = [];
   await start('left', web('', 'nginx:1.28'));
+  await switched.promise;
   await expect.poll(() => resultsOf('left')).toEqual(['sent', 'sent']);
   expect(editor.notices).toEqual([]);
 });
