@@ -56,6 +56,7 @@ class Learner {
   readonly #choose: Choose;
   readonly #own: History;
   #lesson: History | undefined;
+  #leftLesson: History | undefined;
   /** The state that the button of each notification is about. */
   readonly #buttons = new Map<Notice, Reached>();
 
@@ -207,14 +208,17 @@ class Learner {
     await this.#perform('startLesson', () => this.#window.run('startLesson', { picks: ['first service'] }));
     const work = await this.#read();
 
-    expect(work.services, 'LAW: a lesson has its own swarm').toEqual({});
-    this.#lesson = { present: { work }, undone: [] };
+    // The random steps may complete the lesson's first step, but never all of them.
+    if (this.#leftLesson) expect(work, 'LAW: an unfinished lesson continues').toEqual(this.#leftLesson.present.work);
+    else expect(work.services, 'LAW: a lesson has its own swarm').toEqual({});
+    this.#lesson = this.#leftLesson ?? { present: { work }, undone: [] };
   }
 
   async #leaveLesson(): Promise<void> {
     if (this.#choose([true, false])) return this.#runCell();
 
     await this.#perform('leaveLesson', () => this.#window.run('leaveLesson'));
+    this.#leftLesson = this.#lesson;
     this.#lesson = undefined;
     expect(await this.#read(), 'LAW: the user’s swarm comes back after a lesson').toEqual(this.#own.present.work);
   }

@@ -2,9 +2,11 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { lessonEnding, lessonNames } from '../trials/exercises/lesson/lesson';
+import { firstUnmetExpectation } from '../trials/exercises/lesson/lesson-progress';
 import { readLesson } from '../trials/exercises/lesson/read-lesson';
+import { solveStep } from '../trials/exercises/lesson/solution';
 import '../../test/shell-library.mjs';
-import { tryLesson } from './try-lesson';
+import { runCommands, tryLesson, tryStep, withLessonBench } from './try-lesson';
 
 const folder = path.resolve(import.meta.dirname, '../../examples/lessons');
 
@@ -29,10 +31,10 @@ it.each(files.filter((file) => /-(talk|fault)-.*\.zh-cn\./.test(file)))('so do t
 it('translated lessons have the same commands and expectations as the originals', () => {
   const checked = (file: string) => {
     const { lesson, problems } = readLesson(textOf(file));
-    const steps = lesson.steps.map(({ commands, expectations, hint }) => ({
+    const steps = lesson.steps.map(({ commands, expectations, hints }) => ({
       commands,
       expectations: expectations.map((one) => ({ ...one, place: undefined })),
-      hasHint: hint !== undefined,
+      hints: hints.length,
     }));
     return { problems, cluster: lesson.cluster, steps };
   };
@@ -47,3 +49,47 @@ it("a lesson's test reports a step that is already done, and one that its comman
     '2: swarm-2 is ready, active, worker. The commands ended with: Error response from daemon: node nosuch not found',
   ]);
 });
+
+it("a lesson's plan names the harmful edit and changes nothing, and passes the repaired file", async () => {
+  const { lesson } = readLesson(textOf(`25-stack-plan${lessonEnding}`));
+  const [deployment, edit] = lesson.steps;
+  const planEdit = edit!.text.split(/```(?:sh)?/)[1];
+
+  await withLessonBench(lesson, undefined, async (bench) => {
+    const run = async (commands: string) => (await runCommands(`${commands}\necho status $?`, bench.machine)).said;
+    await tryStep(deployment!, bench);
+
+    const harmful = await run(planEdit!);
+    expect(harmful).toMatch(/no-shared-network.*status 1/s);
+    expect(await firstUnmetExpectation(bench.client, deployment!.expectations)).toBeUndefined();
+
+    const repair = String.raw`sed -i 's/\[front\]/[front, back]/' shop.yml`;
+    expect(await run(`${repair}; swarmscope plan --stack shop shop.yml`)).toContain('status 0');
+    expect(await run('swarmscope plan --stack shop nosuch.yml')).toMatch(/nosuch\.yml.*status 2/s);
+    expect(await run('swarmscope deploy')).toMatch(/only one of.*status 2/s);
+  });
+});
+
+it.each([
+  ['17-fault-worker', 'docker service create --name web --replicas 2 nginx'],
+  ['02-names', 'docker network create shop'],
+  ['12-talk-hosts-file', 'docker create --name util alpine'],
+])(
+  'Do It for Me completes the first step of %s after a mistake, which its plain commands do not',
+  async (name, mistake) => {
+    const { lesson } = readLesson(textOf(`${name}${lessonEnding}`));
+    const step = lesson.steps[0]!;
+    // A container that exists would meet the goal of its step, so this one has to run.
+    const runs = readLesson('## Step\n<!-- expect\nresolves: {from: util, name: localhost}\n-->').lesson.steps[0]!
+      .expectations;
+    const goal = name.includes('talk') ? { ...step, expectations: runs } : step;
+
+    await withLessonBench(lesson, undefined, async (bench) => {
+      expect(await solveStep(step, bench.client)).toBe(step.commands);
+      await runCommands(mistake, bench.machine);
+
+      expect(await tryStep(goal, bench)).toBeDefined();
+      expect(await tryStep({ ...goal, commands: await solveStep(step, bench.client) }, bench)).toBeUndefined();
+    });
+  },
+);

@@ -12,7 +12,9 @@ import type { ShellMachine } from '../terminal/shell/machine';
 import { startShell } from '../terminal/shell/shell';
 import type { Lesson, LessonStep } from '../trials/exercises/lesson/lesson';
 import { firstUnmetExpectation } from '../trials/exercises/lesson/lesson-progress';
+import { settlingTime } from '../trials/exercises/lesson/set-up';
 import type { ScenarioResult } from '../trials/exercises/scenario/report';
+import { makePlanCommand } from '../views/course/plan-command';
 import { FastForward } from './sh/fast-forward';
 
 /** The time allowed for reading a lesson's step. This and the next durations are in virtual milliseconds. */
@@ -20,16 +22,43 @@ const readingTime = 20_000;
 const timeout = 5 * 60_000;
 const pollInterval = 500;
 
+/** A lesson's swarm after its setup, on a clock that jumps while everybody waits. */
+export interface LessonBench {
+  readonly client: EngineClient;
+  readonly machine: ShellMachine;
+}
+
 /**
  * Tests a lesson on its own cluster and files. Each step's goal must be unmet before its commands run, and met soon
  * after. Stops at the first failing step.
  */
-export async function tryLesson({ cluster, steps }: Lesson, images?: string): Promise<ScenarioResult['tests']> {
+export function tryLesson(lesson: Lesson, images?: string): Promise<ScenarioResult['tests']> {
+  return withLessonBench(lesson, images, async (bench) => {
+    const { clock } = bench.machine;
+    const results: ScenarioResult['tests'][number][] = [];
+    for (const step of lesson.steps) {
+      await clock.sleep(readingTime);
+      const began = clock.now();
+      const message = await tryStep(step, bench);
+      const took = clock.now() - began;
+      const place = { line: step.line, column: 1 };
+      results.push({ name: step.title, ...place, took, ...(message && { failure: { ...place, message, at: took } }) });
+      if (message !== undefined) break;
+    }
+    return results;
+  });
+}
+
+export async function withLessonBench<Result>(
+  { cluster, setup, steps }: Lesson,
+  images: string | undefined,
+  work: (bench: LessonBench) => Promise<Result>,
+): Promise<Result> {
   const config = { ...cluster, ...(images === undefined ? {} : { images }) };
   const simulation = await openSimulation({ config, host: nodeTimers, paused: true });
   // A counter of event-loop turns replaces real time, so that runs are reproducible.
   let turns = 0;
-  const time = new FastForward(simulation, steps.length * 3 * timeout * millisecond, () => turns);
+  const time = new FastForward(simulation, (steps.length * 3 + 2) * timeout * millisecond, () => turns);
   const running = time.run();
   const { clock } = simulation;
   const machine = (name: string) => new EngineClient(simulation.transportFor(name));
@@ -42,10 +71,10 @@ export async function tryLesson({ cluster, steps }: Lesson, images?: string): Pr
   const shell = withScriptGuesses(
     {
       files,
-      clock: { ...clock, timeout },
+      clock: { ...clock, timeout, hold: (work) => time.hold(work) },
       startTime: 50,
       timers: { ...nodeTimers, now: () => (turns += 10) },
-      programs: hostPrograms,
+      programs: { ...hostPrograms, swarmscope: makePlanCommand(nodeTimers) },
       tools: machineTools,
       hostname: 'swarm-1',
       user: 'root',
@@ -53,18 +82,12 @@ export async function tryLesson({ cluster, steps }: Lesson, images?: string): Pr
     },
     { say: () => {} },
   );
-  const results: ScenarioResult['tests'][number][] = [];
   try {
-    for (const step of steps) {
-      await clock.sleep(readingTime);
-      const began = clock.now();
-      const message = await tryStep(step, client, shell);
-      const took = clock.now() - began;
-      const place = { line: step.line, column: 1 };
-      results.push({ name: step.title, ...place, took, ...(message && { failure: { ...place, message, at: took } }) });
-      if (message !== undefined) break;
+    if (setup !== undefined) {
+      await runCommands(setup, shell);
+      await clock.sleep(settlingTime);
     }
-    return results;
+    return await work({ client, machine: shell });
   } finally {
     time.stop();
     await running;
@@ -72,16 +95,12 @@ export async function tryLesson({ cluster, steps }: Lesson, images?: string): Pr
   }
 }
 
-/** Runs a lesson's step, and returns why it failed, or undefined if it passed. */
-async function tryStep(
-  { expectations, commands }: LessonStep,
-  client: EngineClient,
+/** Runs commands in a new shell, and stops them after the timeout. */
+export async function runCommands(
+  commands: string,
   machine: ShellMachine,
-): Promise<string | undefined> {
-  if ((await firstUnmetExpectation(client, expectations)) === undefined)
-    return 'the step is already done before its commands run';
+): Promise<{ hasEnded: boolean; said: string }> {
   const { clock } = machine;
-  const end = clock.now() + timeout;
   let said = '';
   const collect = (text: string): void => {
     said += text;
@@ -107,6 +126,20 @@ async function tryStep(
       shell.end(143);
     });
   });
+  return { hasEnded, said };
+}
+
+/** Runs a lesson's step, and returns why it failed, or undefined if it passed. */
+export async function tryStep(
+  { expectations, commands }: LessonStep,
+  { client, machine }: LessonBench,
+): Promise<string | undefined> {
+  if ((await firstUnmetExpectation(client, expectations)) === undefined)
+    return 'the step is already done before its commands run';
+
+  const { clock } = machine;
+  const end = clock.now() + timeout;
+  const { hasEnded, said } = await runCommands(commands, machine);
   for (;;) {
     const missing = await firstUnmetExpectation(client, expectations);
     if (missing === undefined) return undefined;

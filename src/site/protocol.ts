@@ -1,5 +1,6 @@
+import type { KeptFiles } from '../client/user-files/kept-files';
+import type { CourseOutline } from '../views/course/outline';
 import type { FromPage as FromDns, ToPage as ToDns } from '../views/dns/protocol';
-import type { LessonGroup } from '../views/model/lesson-groups';
 import type { FromPage as FromTimeline, ToPage as ToTimeline } from '../views/timeline/protocol';
 import type { FromPage as FromTopology, ToPage as ToTopology } from '../views/topology/protocol';
 
@@ -26,12 +27,19 @@ export interface Size {
   readonly rows: number;
 }
 
-/** A tab keeps the user's swarm, its old histories and the running lesson over a reload. */
+/** A tab keeps the user's swarm, its old histories, the unfinished lessons and the terminal's files over a reload. */
 export interface KeptTab {
   readonly journal?: string | undefined;
   /** The files of the old histories, by name. */
   readonly histories?: Readonly<Record<string, string>> | undefined;
   readonly lesson?: KeptLesson | undefined;
+  /** The unfinished lessons that don't run, with the latest last. */
+  readonly leftLessons?: readonly KeptLesson[] | undefined;
+  /** The names of the finished lessons. They outlast the tab. */
+  readonly finished?: readonly string[] | undefined;
+  readonly files?: KeptFiles | undefined;
+  /** True if a file is too large to be kept. */
+  readonly lacksFiles?: boolean;
 }
 
 export interface KeptLesson {
@@ -41,7 +49,7 @@ export interface KeptLesson {
   readonly journal: string;
 }
 
-/** A request for another swarm. `isConfirmed` says that the user gives up the running lesson for it. */
+/** A request for another swarm. `isConfirmed` says that the user gives up the running lesson's swarm for it. */
 export type Replacement = { readonly isConfirmed?: true } & (
   | { readonly kind: 'open'; readonly file: Uint8Array }
   | { readonly kind: 'follow'; readonly link: string }
@@ -62,8 +70,11 @@ export type ToWorker =
   | Replacement
   /** Returns to the swarm that a link, a file or *Start Over* has replaced. */
   | { readonly kind: 'go back' }
-  /** Starts a lesson, or ends the current lesson if `id` is absent. */
+  /** Continues or starts a lesson, or leaves the current one if `id` is absent. */
   | { readonly kind: 'lesson'; readonly id?: string }
+  /** Returns the commands of the lesson's next step as a `command`. */
+  | { readonly kind: 'solve' }
+  | { readonly kind: 'explain' }
   | { readonly kind: 'forget histories' };
 
 /** A lesson for display. Its texts are HTML, rendered from the site's own Markdown. */
@@ -71,20 +82,19 @@ export interface LessonPage {
   readonly id: string;
   readonly title: string;
   readonly introduction: string;
+  readonly isMystery: boolean;
   readonly steps: readonly {
     readonly title: string;
     readonly text: string;
-    readonly commands: string;
-    readonly hint?: string;
+    readonly hints: readonly string[];
+    readonly explanation: string;
   }[];
 }
 
 export type FromWorker =
-  | {
-      readonly kind: 'strings';
-      readonly strings: Readonly<Record<string, string>>;
-      readonly lessons: readonly LessonGroup[];
-    }
+  | { readonly kind: 'strings'; readonly strings: Readonly<Record<string, string>> }
+  /** `following` is the lesson that comes after the running one. */
+  | { readonly kind: 'course'; readonly course: CourseOutline; readonly following: string }
   | { readonly kind: 'nodes'; readonly names: readonly string[] }
   | { readonly kind: 'output'; readonly node: string; readonly text: string }
   /** The command that a view's button runs. The page shows the terminal, then sends this message back to the worker. */

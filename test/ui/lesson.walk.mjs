@@ -130,6 +130,35 @@ export default async function walk(workbench, step) {
     await workbench.row('Services', /^demo.*\/13/);
   });
 
+  await step(
+    'a mystery takes the place of an unfinished lesson only after a question, and hints lead to its end',
+    async () => {
+      await workbench.runCommand('View: Close All Editors');
+      await workbench.runCommand('Swarmscope: Learn…');
+      await workbench.question('Go on with the selected lesson');
+      await page.locator('.quick-input-list .monaco-list-row.focused', { hasText: '1. Your first service' }).waitFor();
+      await shots('course');
+      await workbench.learnRow('Solve a Mystery');
+      await workbench.answer('The same number gives the same mystery', '5');
+      await workbench.dialog('Give up the unfinished lesson “Your first service”', 'Start the New Lesson');
+
+      await workbench.row('Services', /^orders\s*1\/1/);
+      await cellItem('Hint').click();
+      await workbench.notificationButton('Begin with the name', 'Next Hint');
+      await workbench.notification('These commands show the cause');
+      await shots('mystery');
+      assert.equal(await workbench.rows('Services', /reach/).count(), 0);
+      await workbench.notificationButton('These commands show the cause', 'Let the Views Explain');
+      await workbench.row('Services', /^shop.*reach orders/);
+
+      await cellItem('Do It for Me').click();
+      await page.locator('.monaco-dialog-box', { hasText: 'shop and orders share no network' }).waitFor();
+      await shots('solved');
+      await workbench.dialog('You finished the lesson “Mystery 5”', 'Return to My Swarm');
+      await workbench.row('Services', /^demo/);
+    },
+  );
+
   await step('the tutorial leaves the lesson too', async () => {
     await workbench.learn('Lose a worker');
     await workbench.welcome('Services');

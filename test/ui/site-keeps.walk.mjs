@@ -32,6 +32,7 @@ const describeSwarm = `{ ${[
 
 export default async function walk(site, step) {
   await keepSwarm(site, step);
+  await mixLessonsAndFiles(site, step);
   await followLessons(site, step);
 }
 
@@ -109,14 +110,114 @@ async function keepSwarm(site, step) {
   });
 }
 
+async function chooseLesson(page, name) {
+  const label = await page.locator(`#lessons option[value="${name}"]`).textContent();
+  await page.selectOption('#lessons', name);
+  await page.locator('#lesson-title', { hasText: label.replace(/^([…✓] )?(\d+\. )?/, '') }).waitFor();
+  await page.locator(`#lessons option[value="${name}"]`, { hasText: '…' }).waitFor({ state: 'attached' });
+}
+
+async function mixLessonsAndFiles(site, step) {
+  const { page } = site;
+  const done = page.locator('#steps .done');
+  const mystery = 'mystery-4';
+  /** The volumes and the completed steps of the user's own swarm, which has no name, and of each lesson. */
+  const swarms = new Map(
+    ['', 'first-service', 'stack-deploy', mystery].map((name) => [name, { volumes: [], done: 0 }]),
+  );
+  const notes = [];
+  let shown = '';
+
+  const show = (name) => async () => {
+    if (name === shown) return;
+    if (name === '') await page.locator('#leave').click();
+    else if (name === mystery) await page.evaluate((link) => location.assign(link), `#lesson=${name}&${Math.random()}`);
+    else await chooseLesson(page, name);
+    shown = name;
+  };
+  const actions = {
+    ...Object.fromEntries(swarms.keys().map((name) => [`show ${name}`, show(name)])),
+    async reload() {
+      await page.reload();
+      await site.prompt();
+    },
+    async volume(name) {
+      await site.run(`docker volume create ${name}`);
+      swarms.get(shown).volumes.push(name);
+    },
+    async file(name) {
+      await site.run(`mkdir -p ~/notes; echo ${name} > ~/notes/${name}; echo '# ${name}' >> ~/examples/demo.yml`);
+      notes.push(name);
+    },
+    async step() {
+      const swarm = swarms.get(shown);
+      if (shown === '' || shown === mystery || swarm.done === 2) return;
+
+      await site.setSpeed(60);
+      await page.getByRole('button', { name: 'Do It for Me' }).click();
+      await done.nth(swarm.done++).waitFor();
+      await page.locator('.screen:not([hidden]) .xterm-rows', { hasText: /swarm-1 ~ \$\s*$/ }).waitFor();
+    },
+  };
+
+  async function compare(history) {
+    const swarm = swarms.get(shown);
+    await page.waitForFunction((name) => document.querySelector('#lessons').value === name, shown);
+    await page.locator('#lesson').waitFor({ state: shown === '' ? 'hidden' : 'visible' });
+    if (shown !== '') await page.locator(`#steps li:nth-child(${swarm.done + 1})[aria-current]`).waitFor();
+
+    const listed = await site.run(
+      `echo $(docker volume ls -q | grep ^mix) / $(cat ~/notes/* 2>/dev/null) / $(grep -o 'mix.*' ~/examples/demo.yml)`,
+    );
+    assert.equal(listed, [...swarm.volumes, '/', ...notes, '/', ...notes].join(' '), history.join(', '));
+  }
+
+  await step(`LAW: lessons, files and reloads in random order lose nothing (SEED=${seed})`, async () => {
+    const names = Object.keys(actions);
+    const rounds = await fc.sample(fc.shuffledSubarray(names, { minLength: names.length }), { seed, numRuns: 4 });
+
+    const history = [];
+    for (const name of [...rounds.flat(), 'reload', ...names.filter((one) => one.startsWith('show')).reverse()]) {
+      history.push(name);
+      await actions[name](`mix${10 + history.length}`);
+      await compare(history);
+    }
+    assert.ok(
+      swarms.values().some((swarm) => swarm.done > 0),
+      'a lesson has made progress',
+    );
+  });
+
+  await step('a mystery keeps its cause from the DNS panel until it is asked for, and ends with it', async () => {
+    page.once('dialog', (dialog) => dialog.accept('5'));
+    await page.selectOption('#lessons', 'mystery');
+    await page.locator('#lesson-title', { hasText: 'Mystery 5' }).waitFor();
+
+    const panel = page.frameLocator('#dns');
+    await panel
+      .locator('#from')
+      .selectOption(await panel.locator('#from option', { hasText: /^shop/ }).getAttribute('value'));
+    await panel.locator('#name').fill('orders');
+    await panel.locator('#name').press('Enter');
+    await site.shows('dns', 'holds its explanation back');
+    for (const frame of page.frames())
+      assert.doesNotMatch(await frame.locator('body').innerText(), /shared? (no )?network/);
+    assert.deepEqual(await site.accessibility(), []);
+
+    await panel.getByRole('button', { name: 'Let the Views Explain' }).click();
+    await site.shows('dns', 'share no network');
+    await page.getByRole('button', { name: 'Do It for Me' }).click();
+    await page.locator('.explanation', { hasText: 'shop and orders share no network' }).waitFor();
+    await page.locator('#next', { hasText: 'Solve a Mystery' }).waitFor();
+  });
+}
+
 async function followLessons(site, step) {
   const { page } = site;
   const current = page.locator('#steps [aria-current]');
   const done = page.locator('#steps .done');
   const start = async (name) => {
-    const title = await page.locator(`#lessons option[value="${name}"]`).textContent();
-    await page.selectOption('#lessons', name);
-    await page.locator('#lesson-title', { hasText: title }).waitFor();
+    await chooseLesson(page, name);
     await page.locator('#steps li:first-child[aria-current]').waitFor();
     // The slow node's missing task must last long enough to be noticed.
     await site.setSpeed(name === 'fault-slow-node' ? 10 : 60);
@@ -157,5 +258,10 @@ async function followLessons(site, step) {
       while ((await current.count()) > 0) await doStep();
       if (name === 'talk-hosts-file') await site.shot('chinese');
     }
+
+    await page.locator('#leave').click();
+    await page.locator('#lesson').waitFor({ state: 'hidden' });
+    await page.reload();
+    await lessons.filter({ hasText: '✓' }).nth(11).waitFor({ state: 'attached' });
   });
 }

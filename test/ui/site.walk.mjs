@@ -108,7 +108,7 @@ export default async function walk(site, step) {
       await page.locator('#steps .done').waitFor();
       await site.shows('topology', '1 task');
       await site.shot('lesson-after-reload');
-      await page.getByRole('button', { name: 'End the Lesson' }).click();
+      await page.getByRole('button', { name: 'Leave the Lesson' }).click();
       await site.shows('topology', '2 tasks');
     },
   );

@@ -19,8 +19,14 @@ export default async function walk(workbench, step) {
     await workbench.shot(name);
     await workbench.runCommand('View: Toggle Panel Visibility');
   };
-  const start = async (version) => {
+  const start = async (version, file) => {
     await workbench.learn(`Three ways to find a name: Docker ${version}`);
+    const question = workbench.page.locator('.monaco-dialog-box');
+    await question
+      .or(workbench.page.locator('.tab', { hasText: file }))
+      .first()
+      .waitFor();
+    if (await question.isVisible()) await workbench.dialog('Give up the unfinished lesson', 'Start the New Lesson');
     await workbench.page.locator('.cell-status-item:visible', { hasText: 'Not done yet' }).waitFor();
     await workbench.page
       .locator('.cell-status-item:visible', { hasText: /^\s*Done/ })
@@ -28,22 +34,22 @@ export default async function walk(workbench, step) {
       .waitFor({ state: 'hidden' });
   };
 
-  await step("the user's own swarm has a DNS answer, and a search for the talk finds its five lessons", async () => {
+  await step("the user's own swarm has a DNS answer, and a search for the meetup finds its five lessons", async () => {
     await workbench.openContainer('Swarmscope');
     await createService(workbench, { name: 'util' });
     await workbench.row('Services', /^util\s*1\/1/);
     await ask('mine', 'mine');
 
     await workbench.runCommand('Swarmscope: Learn…');
-    await workbench.question('Start with the tutorial');
+    await workbench.question('or type to search');
     await workbench.shot('learn');
-    await workbench.quickInput.fill('talk');
-    await workbench.until(async () => (await workbench.choices('Start with the tutorial')).length === 5, 'five rows');
+    await workbench.quickInput.fill('meetup');
+    await workbench.until(async () => (await workbench.choices('or type to search')).length === 5, 'five rows');
     await workbench.press('Escape');
   });
 
   await step('in Docker 1.9, the answer comes from the hosts file, and goes stale', async () => {
-    await start('1.9');
+    await start('1.9', 'hosts-file');
     await doStep(workbench);
     await doStep(workbench);
     await ask('go-demo-db', /resolves to 10\.0\.0\.3 \(go-demo-db on swarm-2\)\. The address comes from \/etc\/hosts/);
@@ -52,7 +58,7 @@ export default async function walk(workbench, step) {
   });
 
   await step('in Docker 1.10, the DNS answers with the container', async () => {
-    await start('1.10');
+    await start('1.10', 'embedded-dns');
     await doStep(workbench);
     await ask('go-demo-db', /go-demo-db resolves to 10\.0\.0\.3 \(go-demo-db on swarm-2\)\.(?! The address)/);
 
@@ -62,7 +68,7 @@ export default async function walk(workbench, step) {
   });
 
   await step('in Docker 1.12, the DNS answers with the virtual IP', async () => {
-    await start('1.12');
+    await start('1.12', 'swarm-mode');
     await doStep(workbench);
     await ask('go-demo-db', 'the virtual IP of go-demo-db');
   });

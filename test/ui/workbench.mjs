@@ -586,9 +586,9 @@ export class Workbench {
     await this.learnRow(label);
   }
 
-  /** The list is longer than the window, so this searches it. */
+  /** Most rows of the list are folded, so this searches it. */
   async learnRow(label) {
-    await this.question('Start with the tutorial');
+    await this.question('or type to search');
     await this.quickInput.fill(label);
     await this.quickRow(label).click();
   }

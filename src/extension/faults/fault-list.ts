@@ -78,7 +78,8 @@ export class FaultList implements vscode.TreeDataProvider<LabFault> {
 
   async read(): Promise<void> {
     this.#readLater.cancel();
-    const faults = this.#app.real === undefined ? await this.#app.client.lab.faults() : [];
+    const { real, model, client } = this.#app;
+    const faults = real === undefined && !model.holdsBack ? await client.lab.faults() : [];
     if (isEqual(faults, this.#faults)) return;
     await this.#loadNames(faults);
     this.#faults = faults;

@@ -10,6 +10,11 @@ it('an error wraps, also after a table, and a table alone keeps its lines', () =
   expect(wrappingOutput(`web: Error: no\n${table}`, false)).toContain('web: Error');
 });
 
+it('an output that the editor would shorten stays whole', () => {
+  expect(wrappingOutput('Address: 10.0.3.2\n'.repeat(29), false)).toBeUndefined();
+  expect(wrappingOutput('Address: 10.0.3.2\n'.repeat(31), false)?.match(/Address/g)).toHaveLength(31);
+});
+
 it('no output can leave its code block', async () => {
   const piece = fc.constantFrom('`', '```', '\n', '\n```\n', '~~~', '<img src=x>', '[a](command:b)', ' ', 'text');
   await fc.assert(

@@ -5,12 +5,13 @@ import { readLesson } from '../../trials/exercises/lesson/read-lesson';
 import { batched } from '../../views/batched';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
+import { changeLastLesson, readLastLesson } from '../cluster/saved-lesson';
 import { lessonLanguage } from '../manifest/lesson-language';
-import { machineFor } from '../terminals/swarm/machine';
 import { notifyWithButtons } from '../ui/buttons';
 import type { ActiveLesson } from './active-lesson';
 import { wrappingOutput } from './cell-output';
 import { hasRun, markdownOf, notebookType } from './notebook';
+import { openLessonShell } from './shell';
 
 /** The time for which output is buffered before the cell shows it, in milliseconds. */
 const outputDelay = 50;
@@ -32,8 +33,16 @@ export function registerController(app: App, activeLesson: ActiveLesson): void {
     checkRunning();
 
     await app.start(true);
-    shell ??= openShell(app, checkRunning);
+    await activeLesson.whenReady();
+    checkRunning();
+
+    shell ??= openLessonShell(app, checkRunning, readLastLesson(app.context.workspaceState)?.files);
     return shell;
+  };
+  const keepFiles = async ({ uri }: vscode.NotebookDocument): Promise<void> => {
+    const open = await shell?.catch(() => undefined);
+    if (open && activeLesson.uri === uri.toString())
+      await changeLastLesson(app.context.workspaceState, { files: open.keepFiles() });
   };
   /** The end of each notebook's queue. One shell runs a notebook's cells, so each waits for the earlier ones. */
   const queues = new WeakMap<vscode.NotebookDocument, Promise<void>>();
@@ -44,6 +53,7 @@ export function registerController(app: App, activeLesson: ActiveLesson): void {
       for (const execution of executions) {
         const hasFailed = await runCell(app, execution, () => shellOf(notebook));
         if (hasFailed) activeLesson.progressOf(notebook.uri)?.offerHint();
+        await keepFiles(notebook);
       }
     };
     const all = run(queues.get(notebook));
@@ -82,31 +92,12 @@ const notRunningText = (): string => t('This lesson isn’t running, and its cel
 
 function offerLesson(app: App, activeLesson: ActiveLesson, notebook: vscode.NotebookDocument): void {
   const notebookEditor = { notebookUri: notebook.uri };
+  const canContinue = activeLesson.canContinue(notebook.uri, readLesson(markdownOf(notebook)).lesson);
   const start = {
-    label: t('Start the Lesson'),
+    label: canContinue ? t('Continue the Lesson') : t('Start the Lesson'),
     run: () => vscode.commands.executeCommand('swarmscope.startLesson', { notebookEditor }),
   };
-  const resume = activeLesson.canContinue(notebook.uri) && {
-    label: t('Continue the Lesson'),
-    run: async () =>
-      activeLesson.canContinue(notebook.uri) && activeLesson.continue(readLesson(markdownOf(notebook)).lesson),
-  };
-  notifyWithButtons(app.log, 'information', notRunningText(), [resume, start]);
-}
-
-/** `checkRunning` guards each command, since a cell may still be running when the user's own swarm comes back. */
-async function openShell(app: App, checkRunning: () => void): Promise<CellShell> {
-  const { CellShell, loadShellLibrary } = await import('../terminals/swarm/shell-bundle');
-  await loadShellLibrary();
-
-  const machine = await machineFor(app, 'swarm-1');
-  return new CellShell({
-    ...machine,
-    engine(...address) {
-      checkRunning();
-      return machine.engine(...address);
-    },
-  });
+  notifyWithButtons(app.log, 'information', notRunningText(), [start]);
 }
 
 /** Returns true if the cell has failed. */

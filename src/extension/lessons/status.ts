@@ -26,10 +26,14 @@ export function registerStatus(activeLesson: ActiveLesson): vscode.Disposable {
         if (command) made.command = { command: `swarmscope.${command}`, title: tooltip, arguments: [cell] };
         return made;
       };
-      if (step < progress.done)
-        return [item(`$(pass-filled) ${t('Done')}`, t('You have completed this step of the lesson.'))];
+      const { hints = [], explanation } = progress.lesson.steps[step] ?? {};
+      if (step < progress.done) {
+        const done = item(`$(pass-filled) ${t('Done')}`, t('You have completed this step of the lesson.'));
+        return explanation ? [done, item(t('Explanation'), t('Explanation'), 'showLessonHint')] : [done];
+      }
+
       const missing = progress.missing ?? t('Swarmscope is checking the swarm.');
-      const hasHint = progress.offersHint && progress.lesson.steps[step]?.hint !== undefined;
+      const hasHint = hints.length > 0 && (progress.offersHint || progress.lesson.isMystery);
       // Beside the map on a small screen, a cell has no room for more icons.
       return [
         item(t('Not done yet'), missing),

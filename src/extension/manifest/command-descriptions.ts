@@ -4,9 +4,9 @@ import type { CommandName } from './commands';
 export const commandDescriptions: Readonly<Record<string, Partial<Record<CommandName, string>>>> = {
   'Getting started': {
     startExample: 'Deploys an example stack to the simulated swarm, and opens its file and the map.',
-    learn: 'Lists the tutorial, the talk, the lessons and the examples.',
+    learn: 'Lists the tutorial, the lessons, the mysteries and the examples, and selects your next lesson.',
     openManual: 'Opens this manual in the editor. It needs no network.',
-    startLesson: 'Opens a lesson, which gets a new simulated swarm.',
+    startLesson: 'Continues an unfinished lesson, or starts one on a new simulated swarm.',
     leaveLesson: 'Brings your own swarm back after a lesson.',
     doLessonStep: 'Runs the solution of a lesson’s step.',
     showLessonHint: 'Shows a hint for a lesson’s step.',
@@ -141,7 +141,6 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
   },
   Faults: {
     addFault: 'Lists the faults that you can cause in the simulated swarm.',
-    showExperiments: 'Lists the lessons, of which some cause a fault and heal it.',
     runChaos: 'Causes random faults on a copy of the swarm, and reports the outages.',
     cutNode: 'Disconnects a node from the other nodes.',
     slowNode: 'Makes a node slow.',

@@ -32,8 +32,8 @@ const whenStacksRun = 'swarmscope.stacks';
 export const commands = {
   learn: {
     title: [
-      'Learn… (Tutorial, Lessons, Examples, Talk, Docker 1.9, 1.10)',
-      '学习…（教程、课程、示例、演讲、Docker 1.9、1.10）',
+      'Learn… (Tutorial, Lessons, Solve a Mystery, Examples, Talk, Docker 1.9, 1.10)',
+      '学习…（教程、课程、破解谜题、示例、演讲、Docker 1.9、1.10）',
     ],
     icon: 'mortar-board',
   },
@@ -418,12 +418,6 @@ export const commands = {
     icon: 'play',
     enablement: whenSimulated,
     changes: 'swarm',
-    palette: false,
-  },
-  showExperiments: {
-    title: ['Guided Experiments', '引导式实验'],
-    icon: 'beaker',
-    enablement: whenSimulated,
     palette: false,
   },
   runChaos: { title: ['Run Chaos on a Copy…', '在模拟环境中制造混沌…'], icon: 'flame', palette: whenServicesRun },

@@ -131,6 +131,7 @@ export class WorkspaceEdit {
 /** A list that the extension fills. The test plays the user with `user`. */
 class QuickPick {
   value = '';
+  placeholder = '';
   prompt = '';
   items: readonly Item[] = [];
   activeItems: readonly Item[] = [];
@@ -321,6 +322,10 @@ const fileSystem = {
     return entries.map((entry) => [entry.name, typeOf(entry)]);
   },
   copy: (from: Uri, to: Uri) => fs.cp(from.fsPath, to.fsPath),
+  async writeFile({ fsPath }: Uri, content: Uint8Array) {
+    await fs.mkdir(path.dirname(fsPath), { recursive: true });
+    await fs.writeFile(fsPath, content);
+  },
 };
 
 /** Every watcher of files hears these events. */

@@ -1,4 +1,5 @@
-import type { LessonGroup } from '../../views/model/lesson-groups';
+import { anyMystery, drawMysteryNumber, mysteryName, mysteryNumberIn } from '../../views/course/mystery-name';
+import type { CourseOutline } from '../../views/course/outline';
 import { element, make, say } from '../../views/webview/dom';
 import type { LessonPage } from '../protocol';
 
@@ -6,7 +7,11 @@ export interface LessonOptions {
   readonly run: (command: string) => void;
   readonly start: (id: string) => void;
   readonly end: () => void;
+  readonly solve: () => void;
+  readonly explain: () => void;
 }
+
+const marks = { new: '', begun: '… ', finished: '✓ ' };
 
 /** The lesson beside the terminal. Its next step is expanded, and the reader can open the completed ones. */
 export class LessonPane {
@@ -15,6 +20,7 @@ export class LessonPane {
   readonly #steps = element('steps');
   readonly #choice = element<HTMLSelectElement>('lessons');
   readonly #next = element<HTMLButtonElement>('next');
+  readonly #goOn = element<HTMLButtonElement>('go-on');
   #lesson: LessonPage | undefined;
   #done = -1;
   #offeredHint: HTMLElement | undefined;
@@ -22,21 +28,35 @@ export class LessonPane {
   constructor(options: LessonOptions) {
     this.#options = options;
     this.#choice.addEventListener('change', () => {
-      if (this.#choice.value) options.start(this.#choice.value);
+      if (this.#choice.value) this.#start(this.#choice.value);
       else options.end();
     });
     element('leave').addEventListener('click', () => options.end());
-    this.#next.addEventListener('click', () => options.start(this.#following ?? ''));
+    this.#next.addEventListener('click', () => this.#start(this.#next.value));
+    this.#goOn.addEventListener('click', () => this.#start(this.#goOn.value));
   }
 
-  list(groups: readonly LessonGroup[]): void {
+  list({ chapters, next }: CourseOutline, following: string): void {
     this.#choice.replaceChildren(new Option(say('noLesson'), ''));
-    for (const { heading, lessons } of groups) {
+    for (const { heading, lessons } of chapters) {
       const group = make('optgroup');
       group.label = heading;
-      group.append(...lessons.map(({ name, label }) => new Option(label, name)));
+      group.append(...lessons.map(({ name, label, state }) => new Option(marks[state] + label, name)));
       this.#choice.append(group);
     }
+    this.#choice.value = this.#lesson?.id ?? '';
+
+    const nameButton = (name: string) => say(name === anyMystery ? 'mystery' : 'nextLesson');
+    this.#next.value = following;
+    this.#next.textContent = nameButton(following);
+
+    const listed = chapters.flatMap(({ lessons }) => lessons).find(({ name }) => name === next);
+    this.#goOn.hidden = listed === undefined || this.#lesson !== undefined;
+    if (!listed) return;
+
+    this.#goOn.value = listed.name;
+    this.#goOn.title = listed.label;
+    this.#goOn.textContent = listed.state === 'begun' ? say('continueLesson') : nameButton(listed.name);
   }
 
   /** Shows a lesson from its beginning, or hides the pane. */
@@ -58,16 +78,17 @@ export class LessonPane {
     if (done !== this.#done) {
       this.#done = done;
       this.#steps.replaceChildren(...steps.map((_, index) => this.#step(index)));
-      this.#steps.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });
+      if (done > 0)
+        this.#steps.querySelector('[aria-current], li:last-child .explanation')?.scrollIntoView({ block: 'nearest' });
       const isOver = done === steps.length;
       const ticked = done > 0 ? say('ticked', done) : '';
       element('lesson-end').textContent = isOver ? say('lessonDone') : ticked;
-      this.#next.hidden = !isOver || this.#following === undefined;
+      this.#next.hidden = !isOver;
     }
     const place = this.#steps.querySelector<HTMLElement>('[aria-current] .missing');
     if (place) place.textContent = missing;
     const help = this.#steps.querySelector<HTMLDetailsElement>('[aria-current] details');
-    if (!help || !hint || help === this.#offeredHint) return;
+    if (!help || !hint || this.#lesson?.isMystery || help === this.#offeredHint) return;
 
     // The hint opens once, so that the reader can close it again.
     this.#offeredHint = help;
@@ -75,12 +96,21 @@ export class LessonPane {
     help.scrollIntoView({ block: 'nearest' });
   }
 
-  get #following(): string | undefined {
-    return this.#choice.options[this.#choice.selectedIndex + 1]?.value;
+  #start(name: string): void {
+    if (name === anyMystery) this.#askForMystery();
+    else this.#options.start(name);
+  }
+
+  #askForMystery(): void {
+    this.#choice.value = this.#lesson?.id ?? '';
+    let typed: string | undefined = String(drawMysteryNumber());
+    do typed = prompt(say('mysteryNumber'), typed)?.trim();
+    while (typed !== undefined && mysteryNumberIn(mysteryName(typed)) === undefined);
+    if (typed !== undefined) this.#options.start(mysteryName(typed));
   }
 
   #step(index: number): HTMLElement {
-    const { title, text, hint, commands } = this.#lesson!.steps[index]!;
+    const { title, text, hints, explanation } = this.#lesson!.steps[index]!;
     const body = make('div');
     this.#fill(body, text);
 
@@ -88,9 +118,10 @@ export class LessonPane {
       const item = make('li', 'done');
       const folded = make('details');
       // A step's text explains the output of its commands, which the reader sees only when the step is done.
-      folded.open = index === this.#done - 1;
+      folded.open = index === this.#done - 1 && explanation === '';
       folded.append(make('summary', '', title), body);
       item.append(folded);
+      if (explanation !== '') this.#fill(item.appendChild(make('div', 'explanation')), explanation);
       return item;
     }
 
@@ -100,17 +131,17 @@ export class LessonPane {
 
     item.setAttribute('aria-current', 'step');
     item.append(body, make('p', 'missing'));
-    if (hint !== undefined) {
-      const help = make('details');
+    // Each hint contains the next one.
+    let place: HTMLElement = item;
+    for (const [position, hint] of hints.entries()) {
       const tip = make('div');
       this.#fill(tip, hint);
-      help.append(make('summary', '', say('hint')), tip);
-      item.append(help);
+      place = place.appendChild(make('details'));
+      place.append(make('summary', '', say(position === 0 ? 'hint' : 'nextHint')), tip);
     }
-    const all = make('button', '', say('doIt'));
-    all.type = 'button';
-    all.addEventListener('click', () => this.#options.run(commands));
-    item.append(all);
+
+    item.append(makeButton(say('doIt'), this.#options.solve));
+    if (this.#lesson?.isMystery) item.append(makeButton(say('explain'), this.#options.explain));
     return item;
   }
 
@@ -120,10 +151,14 @@ export class LessonPane {
     for (const code of place.querySelectorAll<HTMLElement>('pre > code')) {
       code.parentElement!.tabIndex = 0;
       if (!/language-(?:sh|bash|shell)\b/.test(code.className)) continue;
-      const button = make('button', 'run', say('run'));
-      button.type = 'button';
-      button.addEventListener('click', () => this.#options.run(code.textContent?.trim() ?? ''));
-      code.parentElement!.after(button);
+      code.parentElement!.after(makeButton(say('run'), () => this.#options.run(code.textContent?.trim() ?? ''), 'run'));
     }
   }
+}
+
+function makeButton(label: string, pressed: () => void, className = ''): HTMLButtonElement {
+  const button = make('button', className, label);
+  button.type = 'button';
+  button.addEventListener('click', pressed);
+  return button;
 }

@@ -25,6 +25,8 @@ const lesson = new LessonPane({
   },
   start: (id) => send({ kind: 'lesson', id }),
   end: () => send({ kind: 'lesson' }),
+  solve: () => send({ kind: 'solve' }),
+  explain: () => send({ kind: 'explain' }),
 });
 const shared = element<HTMLDialogElement>('shared');
 const link = element<HTMLInputElement>('shared-link');
@@ -65,7 +67,9 @@ function handleMessage(message: FromWorker): void {
       applyStrings(message.strings);
       if (navigator.language.startsWith('zh')) document.documentElement.lang = 'zh-CN';
       for (const picture of viewNames) element<HTMLIFrameElement>(picture).title = say(picture);
-      lesson.list(message.lessons);
+      break;
+    case 'course':
+      lesson.list(message.course, message.following);
       break;
     case 'nodes':
       terminals.setNodes(message.names);

@@ -1,20 +1,54 @@
+import { areKeptFiles } from '../../client/user-files/kept-files';
 import { isRecord } from '../../formats/collections';
 import type { KeptLesson, KeptTab } from '../protocol';
 
 /** The storage key under which this tab's swarm and lesson survive a reload. */
 const key = 'swarmscope.swarm';
+/** The names of the finished lessons are in the browser's lasting storage, which all tabs share. */
+const finishedKey = 'swarmscope.finishedLessons';
 
 /**
  * Stores the tab with the current URL fragment, so that a reload doesn't follow that link again. Returns false if the
  * storage is full or disabled.
  */
-export function storeTab(kept: KeptTab): boolean {
-  const { journal, histories } = kept;
-  if (tryToStore(kept)) return true;
+export function storeTab({ finished = [], lacksFiles, ...kept }: KeptTab): boolean {
+  storeFinished(finished);
+  if (tryToStore(kept)) return !lacksFiles;
 
-  // The user's own swarms come first, and an older journal would be wrong.
-  if (!tryToStore({ journal, histories }) && !tryToStore({ journal }) && !tryToStore({ histories })) tryToStore({});
+  // The user's own swarms and files come first, and an older journal would be wrong.
+  const { journal, histories, files, lesson } = kept;
+  const parts = [
+    { journal, histories, files, lesson },
+    { journal, histories, files },
+    { journal, files },
+    { journal, histories },
+    { journal },
+    { histories, files },
+    { histories },
+    {},
+  ];
+  parts.some(tryToStore);
   return false;
+}
+
+function storeFinished(finished: readonly string[]): void {
+  if (finished.length === 0) return;
+
+  const ofOtherTabs = readFinished().filter((name) => !finished.includes(name));
+  try {
+    localStorage.setItem(finishedKey, JSON.stringify([...ofOtherTabs, ...finished]));
+  } catch {
+    // Without that storage, the marks last until the next reload.
+  }
+}
+
+function readFinished(): string[] {
+  try {
+    const stored: unknown = JSON.parse(localStorage.getItem(finishedKey) ?? '[]');
+    return Array.isArray(stored) ? stored.filter((name) => typeof name === 'string') : [];
+  } catch {
+    return [];
+  }
 }
 
 function tryToStore(kept: KeptTab): boolean {
@@ -30,8 +64,13 @@ function tryToStore(kept: KeptTab): boolean {
 export function readStoredTab(): { readonly link?: unknown; readonly kept: KeptTab } {
   try {
     const stored = JSON.parse(sessionStorage.getItem(key) ?? '{}') as Record<string, unknown>;
-    const { link, journal, histories, lesson } = stored;
-    const kept = { histories: areTexts(histories) ? histories : undefined };
+    const { link, journal, histories, lesson, leftLessons, files } = stored;
+    const kept = {
+      histories: areTexts(histories) ? histories : undefined,
+      leftLessons: Array.isArray(leftLessons) ? leftLessons.filter(isKeptLesson) : undefined,
+      files: areKeptFiles(files) ? files : undefined,
+      finished: readFinished(),
+    };
     if (typeof journal !== 'string') return { kept };
 
     return { link, kept: { ...kept, journal, lesson: isKeptLesson(lesson) ? lesson : undefined } };

@@ -84,11 +84,14 @@ class Site {
   #nodes = '';
   /** Resolves when the example is deployed. */
   #example: Promise<void> | undefined;
+  /** Resolves when the last change of the lesson is over. */
+  #switching: Promise<void> = Promise.resolve();
 
   constructor({ lessons, files }: Content, kept: KeptTab) {
     const saver = new TabSaver(kept, {
       session: () => session,
       lesson: () => this.#lessons.state,
+      rest: () => ({ ...this.#lessons.standing, ...this.#terminals.keepFiles() }),
       keep: (kept) => post({ kind: 'keep', kept }),
     });
     const journaled = () => saver.noteChange();
@@ -106,6 +109,7 @@ class Site {
     this.#terminals = new Terminals({
       session,
       files: new Map(Object.entries(files)),
+      kept: kept.files,
       write(node, text) {
         post({ kind: 'output', node, text });
         saver.noteTime();
@@ -116,6 +120,8 @@ class Site {
       session,
       context: this.#context,
       texts: lessons,
+      kept,
+      runUnseen: (commands) => this.#terminals.runUnseen(commands),
       post: (message) => {
         post(message);
         saver.noteChange();
@@ -136,7 +142,8 @@ class Site {
       saver.noteTime();
     });
     this.#context.travel.onDidChange(() => this.#postWayBack().catch(failed));
-    post({ kind: 'strings', strings: siteStrings(), lessons: this.#lessons.list });
+    post({ kind: 'strings', strings: siteStrings() });
+    this.#lessons.postCourse();
   }
 
   /** Brings back what the tab has kept, and only then follows a new link, so that there is a way back. */
@@ -146,7 +153,7 @@ class Site {
       if (journal === undefined) return await this.#beginNewTab(link);
 
       await this.#context.client.lab.loadJournal(journal);
-      if (lesson) await this.#lessons.start(lesson.id, lesson);
+      if (lesson) await this.#lessons.start(lesson.id);
     } finally {
       this.#saver.start();
     }
@@ -185,13 +192,17 @@ class Site {
     await this.#views.dns.open({ service: 'go-demo' });
   }
 
-  /** Starts a lesson, or ends the current one. */
-  async #showLesson(id: string | undefined): Promise<void> {
-    this.#terminals.endCommands();
-    await this.#saver.save();
-    await (id === undefined ? this.#lessons.end() : this.#lessons.start(id));
-    await this.#saver.save();
-    await this.#postWayBack();
+  /** Continues or starts a lesson, or leaves the current one. */
+  #showLesson(id: string | undefined, isAnew = false): Promise<void> {
+    const switched = this.#switching.then(async () => {
+      this.#terminals.endCommands();
+      await this.#saver.save();
+      await (id === undefined ? this.#lessons.leave() : this.#lessons.start(id, isAnew));
+      await this.#saver.save();
+      await this.#postWayBack();
+    });
+    this.#switching = switched.catch(() => {});
+    return switched;
   }
 
   async handleMessage(message: ToWorker): Promise<void> {
@@ -227,6 +238,14 @@ class Site {
       case 'lesson':
         await this.#showLesson(message.id);
         break;
+      case 'solve': {
+        const text = await this.#lessons.solveNextStep();
+        if (text !== undefined) this.#type({ text, enter: true, node: 'swarm-1' });
+        break;
+      }
+      case 'explain':
+        this.#context.model.holdsBack = false;
+        break;
       case 'forget histories':
         for (const { id } of await this.#context.client.lab.branches()) await this.#context.client.lab.removeBranch(id);
         this.#views.changed();
@@ -235,19 +254,20 @@ class Site {
     }
   }
 
-  /** Shows another swarm. The user's own stays as an old history. A lesson's doesn't, so the user is asked first. */
+  /** Shows another swarm. The user's own stays as an old history, and a lesson's is kept unless the lesson starts over. */
   async #replace(request: Replacement): Promise<void> {
     const lesson = this.#lessons.state;
     const target = await readTarget(request, lesson?.id);
     if (!target) return;
 
     post({ kind: 'told', message: '' });
-    if (lesson && lesson.done > 0 && !request.isConfirmed) {
+    const isRestart = lesson !== undefined && request.kind === 'start over';
+    if (isRestart && !request.isConfirmed) {
       const question = t('This deletes the lesson’s swarm. Your own swarm is kept.');
       return post({ kind: 'confirm', question, yes: { ...request, isConfirmed: true } });
     }
 
-    if ('lesson' in target) return this.#showLesson(target.lesson);
+    if ('lesson' in target) return this.#showLesson(target.lesson, isRestart);
     if (lesson) await this.#showLesson(undefined);
     await this.#load(target);
   }

@@ -9,6 +9,8 @@ interface TabSaverOptions {
   readonly session: () => Session;
   /** Returns the running lesson, if any. */
   readonly lesson: () => Omit<KeptLesson, 'journal'> | undefined;
+  /** Returns what the tab keeps besides its swarms. */
+  readonly rest: () => Pick<KeptTab, 'leftLessons' | 'finished' | 'files' | 'lacksFiles'>;
   readonly keep: (kept: KeptTab) => void;
 }
 
@@ -86,6 +88,7 @@ export class TabSaver {
       journal: this.#ownJournal,
       histories: Object.fromEntries(this.#histories),
       lesson: lesson && { ...lesson, journal },
+      ...this.#options.rest(),
     });
   }
 }

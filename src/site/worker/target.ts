@@ -1,3 +1,4 @@
+import { anyMystery, drawMysteryNumber, mysteryName } from '../../views/course/mystery-name';
 import { t } from '../../views/model/l10n';
 import { fromFile } from '../../views/sharing/file';
 import { fromLink } from '../link';
@@ -10,6 +11,9 @@ export interface TargetSwarm {
   readonly name: string;
   readonly moment?: string | undefined;
 }
+
+/** Old links name a lesson on lost large packets, and this mystery has that cause. */
+const successors = new Map([['broken-network', mysteryName(8)]]);
 
 type Target = TargetSwarm | { readonly lesson: string };
 
@@ -26,7 +30,8 @@ export async function readTarget(request: Replacement, runningLesson?: string): 
 
   const values = new URLSearchParams(request.link.replace(/^#/, ''));
   const lesson = values.get('lesson');
-  if (lesson !== null) return { lesson };
+  if (lesson !== null)
+    return { lesson: lesson === anyMystery ? mysteryName(drawMysteryNumber()) : (successors.get(lesson) ?? lesson) };
   return values.has('empty') ? makeEmpty() : undefined;
 }
 

@@ -1,4 +1,6 @@
 import { EngineClient } from '../../client/engine-client';
+import type { KeptFiles } from '../../client/user-files/kept-files';
+import { keepFiles, restoreFiles } from '../../client/user-files/kept-files';
 import { disk } from '../../client/user-files/node/disk';
 import { terminalFiles } from '../../client/user-files/node/terminal-files';
 import { UserFiles } from '../../client/user-files/user-files';
@@ -9,26 +11,30 @@ import { promptGuesses } from '../../imitations/tutorials/prompt-guesses';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { History } from '../../simulation/unix/line-editor/history';
 import { complete } from '../../terminal/completion';
+import { CellShell } from '../../terminal/session/cell-shell';
 import { Session as ShellSession } from '../../terminal/session/session';
 import { engineAt } from '../../terminal/shell/engines';
 import type { ShellMachine } from '../../terminal/shell/machine';
+import { makePlanCommand } from '../../views/course/plan-command';
 import { t } from '../../views/model/l10n';
 import type { Session } from '../../views/session';
-import type { Size } from '../protocol';
+import type { KeptTab, Size } from '../protocol';
 
 const home = '/root';
 const folders = [home, '/tmp'];
 
 interface TerminalsOptions {
   readonly session: Session;
-  /** The files of the home folder, by relative path. */
+  /** The files of a new tab's home folder, by relative path. */
   readonly files: ReadonlyMap<string, string>;
+  /** The files from before a reload, which take their place. */
+  readonly kept: KeptFiles | undefined;
   readonly write: (node: string, text: string) => void;
   /** Runs when a command has ended. The next prompt waits for it. */
   readonly beforePrompt: () => Promise<void>;
 }
 
-/** A shell for each node, with that machine's files. All shells share `folders` until the page closes. */
+/** A shell for each node, with that machine's files. All shells share `folders` until the tab closes. */
 export class Terminals {
   readonly #session: Session;
   readonly #write: (node: string, text: string) => void;
@@ -40,11 +46,12 @@ export class Terminals {
   /** The shell of the terminal that the page opens first. */
   readonly first = this.#first.promise;
 
-  constructor({ session, files, write, beforePrompt }: TerminalsOptions) {
+  constructor({ session, files, kept, write, beforePrompt }: TerminalsOptions) {
     this.#session = session;
     this.#write = write;
     this.#beforePrompt = beforePrompt;
-    for (const [name, text] of files) {
+    restoreFiles(disk, kept ?? {});
+    for (const [name, text] of kept ? [] : files) {
       const path = `${home}/${name}`;
       const folder = path.slice(0, path.lastIndexOf('/'));
       if (!disk.isFolder(folder)) disk.makeFolder(folder);
@@ -77,6 +84,17 @@ export class Terminals {
     const shell = this.#shells.get(node);
     if (enter) void shell?.run(text);
     else shell?.type(`\x05\x15\x1b[200~${text}\x1b[201~`);
+  }
+
+  /** Runs commands in a shell that the user doesn't see, and that has none of the user's files. */
+  async runUnseen(commands: string): Promise<void> {
+    const shell = new CellShell(this.#machine('swarm-1'));
+    await shell.run(commands, () => {}).finally(() => shell.close());
+  }
+
+  keepFiles(): Pick<KeptTab, 'files' | 'lacksFiles'> {
+    const { files, isComplete } = keepFiles(disk, folders);
+    return { files, lacksFiles: !isComplete };
   }
 
   /** Ends the running commands, which must not go on in another swarm. */
@@ -120,7 +138,7 @@ export class Terminals {
       syncAtPrompt: () => sync().finally(this.#beforePrompt),
       clock: this.#session.clock,
       timers: nodeTimers,
-      programs: hostPrograms,
+      programs: { ...hostPrograms, swarmscope: makePlanCommand(nodeTimers) },
       tools: machineTools,
       guesses: promptGuesses,
       hostname: node,

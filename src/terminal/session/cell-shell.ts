@@ -1,3 +1,5 @@
+import type { KeptFiles } from '../../client/user-files/kept-files';
+import { keepFiles, restoreFiles } from '../../client/user-files/kept-files';
 import { TypedInput } from '../../simulation/daemon/containers/processes/stdin';
 import { FileSystem } from '../../simulation/unix/files/file-system';
 import type { CommandReader } from '../../simulation/unix/line-editor/editor';
@@ -8,6 +10,8 @@ import { Terminal } from '../../simulation/unix/terminal';
 import type { ShellMachine } from '../shell/machine';
 import { startShell } from '../shell/shell';
 import { ResizableScreen } from './screen';
+
+const ownFolders = ['/root', '/tmp'];
 
 /**
  * The shell of a notebook. It runs one cell at a time and keeps its variables and working directory between cells.
@@ -24,11 +28,17 @@ export class CellShell {
 
   readonly #machine: ShellMachine;
 
-  constructor({ sync: _, ...machine }: ShellMachine) {
+  /** `kept` are the files of an earlier shell of the same lesson. */
+  constructor({ sync: _, ...machine }: ShellMachine, kept: KeptFiles = {}) {
     const files = new FileSystem();
-    files.makeFolder('/root');
-    files.makeFolder('/tmp');
+    for (const folder of ownFolders) files.makeFolder(folder);
+    restoreFiles(files, kept);
     this.#machine = { ...machine, files, user: 'root' };
+  }
+
+  /** Returns what the cells have written. */
+  keepFiles(): KeptFiles {
+    return keepFiles(this.#machine.files, ownFolders).files;
   }
 
   /** Runs a cell's lines and returns the last one's exit code. Only one cell may run at a time. */

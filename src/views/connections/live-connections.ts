@@ -381,6 +381,10 @@ export class LiveConnections {
         note: t("The connections couldn't be tested: {0}", travel.limit),
       };
     }
+    if (model.holdsBack) {
+      const note = t('In a mystery, the map shows no connections until you choose Let the Views Explain.');
+      return { status: 'unknown', tried: noConnections, note };
+    }
     if (!this.#results) {
       const note = t("Testing the connections… So far, the map shows only what the services' settings declare.");
       return { status: 'unknown', tried: this.#outline, note: this.#outline.length > 0 ? note : '' };
@@ -399,7 +403,7 @@ export class LiveConnections {
   /** Returns the results of the displayed moment. Each one holds until a service on its way changes. */
   #resultsForRows(): ConnectionResults | undefined {
     const results = this.#results;
-    if (!results || results.moment !== this.#moment) return undefined;
+    if (!results || results.moment !== this.#moment || this.#options.model.holdsBack) return undefined;
 
     const isUnchanged = (name: string) => {
       const tried = results.services.get(name);

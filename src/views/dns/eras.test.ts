@@ -31,6 +31,21 @@ it('TALK-3: in 1.9, the panel says that the address comes from /etc/hosts, and t
   expect((await ask('database')).finding.causes[0]?.text).toContain('/etc/hosts of util lacks this name');
 });
 
+it('in 1.9, an address gets its name from /etc/hosts, and an unused address gets none', async () => {
+  await start('1.9');
+  expect(await ask('10.0.0.3')).toMatchObject({
+    result: 'found',
+    finding: {
+      isGood: true,
+      sentence: expect.stringMatching(/belongs to db on swarm-2\. The name comes from \/etc\/hosts/),
+    },
+  });
+  expect((await ask('10.0.0.9')).finding.isGood).toBe(false);
+  expect((await ask('multi')).finding.causes[0]?.text).toBe(
+    'multi is a network, and only the names of containers resolve.',
+  );
+});
+
 it.each([
   ['1.9', 'The line in /etc/hosts is stale'],
   ['1.10', 'The DNS record is stale'],

@@ -58,6 +58,9 @@ it('with a node cut off from gossip, each row says what its containers get, and 
     expect(causes.filter(({ advice }) => advice?.includes('7946')).length).toBe(name === 'nobody' ? 0 : 1);
   }
 
+  const lacks = (await askEverywhere('tasks.util')).causes.filter(({ text }) => text.includes('has no DNS record of'));
+  expect(lacks.map(({ text }) => /knows \d of 3/.exec(text)?.[0]).sort()).toEqual(['knows 1 of 3', 'knows 2 of 3']);
+
   const [first, ...others] = (await askEverywhere('client')).rows;
   expect(first).toMatchObject({ differs: true, result: 'not found' });
   expect(placesOf(first!)).toContain(`util ${cut}`);

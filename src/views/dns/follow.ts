@@ -45,9 +45,11 @@ export function followAnswer(answer: Answer, caches: ClientCaches, how: FollowOp
   let retriesLeft = retries.most;
   let isRetryDue = false;
   const serviceIn = ({ directory }: AskOptions) => directory.state.services.get(answer.service ?? '');
+  // Like the form, the answer returns to the first container's slot once that has a task again.
+  const firstAsker = answer.asker;
   const askerIn = (options: AskOptions) => {
     const service = serviceIn(options);
-    const same = sameOrSiblingContainer(answer.asker, options.directory.askers);
+    const same = sameOrSiblingContainer(firstAsker || answer.asker, options.directory.askers);
     return service ? pickContainerOnSharedNetwork(service, options.directory, same?.id) : same;
   };
 

@@ -22,11 +22,12 @@ import {
 import { ClientCaches } from './model/client-cache';
 import { digArguments } from './model/dig';
 import { Directory } from './model/directory';
+import { explainFix, withoutCauses } from './model/held-back';
 import { findFailure } from './model/map-cause';
 import { declaredNames, expandShortName, knownNames, shortName } from './model/names';
 import { formatQueryInput, isAddress } from './model/query-input';
 import { resultText } from './model/result';
-import type { Answer, AnswerTable, Asker, Fix, FromPage, OpenResolver, Question, ToPage } from './protocol';
+import type { Answer, AnswerTable, Asker, Fix, FromPage, OpenResolver, PanelState, Question, ToPage } from './protocol';
 import type { AnswerWithReplies, AskOptions, Resolver } from './queries';
 import { answerWithoutAsker, askDns, queryContextOf } from './queries';
 import { askRealSwarm, compareWithExpected, expectedResolver } from './real';
@@ -55,6 +56,8 @@ export class DnsHost {
   readonly #caches = new ClientCaches();
   #history: readonly Answer[] = [];
   #isOfLesson = false;
+  /** True if the page has last got its answers without their causes. */
+  #hasHeldBack = false;
   #askers: readonly Asker[] = [];
   /** The container that the panel sends its queries from. */
   #lastAsker: LastAsker | undefined;
@@ -108,6 +111,7 @@ export class DnsHost {
   connectionsChanged(): void {
     if (!this.#environment.visible) return;
 
+    if (this.#hasHeldBack !== this.#context.model.holdsBack) this.#refreshSoon();
     this.#watch?.touch();
     this.#follower?.touch();
     this.#environment.post({ kind: 'declared', names: this.#declaredBy(this.#lastAsker?.id ?? '') });
@@ -424,9 +428,8 @@ export class DnsHost {
 
   async #fix(label: string): Promise<void> {
     const explanations = [this.#everywhere, this.#watch?.finding, ...this.#answers.map(({ finding }) => finding)];
-    const fix = explanations
-      .flatMap((finding) => finding?.causes.flatMap(({ fixes = [] }) => fixes) ?? [])
-      .find((offered) => offered.label === label);
+    const fixes = explanations.flatMap((finding) => finding?.causes.flatMap(({ fixes = [] }) => fixes) ?? []);
+    const fix = [explainFix(), ...fixes].find((offered) => offered.label === label);
     if (!fix || !(await this.#applyFix(fix))) return;
 
     // On a real swarm, answers don't update themselves, so a watch shows when the fix takes effect.
@@ -444,7 +447,8 @@ export class DnsHost {
       await environment.run(fix.command, { type: 'service', id: ID, name: Spec.Name });
       return fix.command !== 'showLogs';
     }
-    if (fix.kind === 'ask') return false;
+    if (fix.kind === 'explain') this.#context.model.holdsBack = false;
+    if (fix.kind === 'ask' || fix.kind === 'explain') return false;
 
     // A connection on the map gets the map's repair, which is tested on a copy and may belong in a stack file.
     const onMap = findFailure((await connections.whenCurrent()).tried, fix.client, fix);
@@ -555,7 +559,7 @@ export class DnsHost {
     const standalone = new Set(this.#askers.flatMap(({ name, addresses }) => (addresses ? name : [])));
     const watch = this.#watch;
     this.#follower ??= this.#follow();
-    place.post({
+    const state: PanelState = {
       kind: 'state',
       askers: this.#askers,
       selected,
@@ -573,7 +577,9 @@ export class DnsHost {
       opensResolvers: place.opensResolvers && this.#context.model.era !== '1.9',
       resolvers: this.#resolvers,
       strings: pageStrings(),
-    });
+    };
+    this.#hasHeldBack = this.#context.model.holdsBack;
+    place.post(this.#hasHeldBack ? withoutCauses(state) : state);
     if (told !== undefined) place.post({ kind: 'told', message: told });
     for (const message of this.#pending.splice(0)) place.post(message);
   }

@@ -46,6 +46,8 @@ export interface Target {
 /** A button that fixes the cause of a DNS failure. A command's service is given by ID. */
 export type Fix = { readonly label: string } & (
   | { readonly kind: 'ask'; readonly change: Partial<Question> }
+  /** Ends the silence of the views in a mystery. */
+  | { readonly kind: 'explain' }
   /** Adds services to a network, so that `name` resolves for `client`. */
   | { readonly kind: 'join'; readonly steps: readonly NetworkStep[]; readonly client: string; readonly name: string }
   /** Offers the map's repair. Only its trial decides which service changes. */
@@ -227,6 +229,8 @@ export type ToPage =
   /** The banner about a swarm that doesn't answer. An empty text removes it. */
   | { readonly kind: 'outage'; readonly text: string; readonly title: string }
   | { readonly kind: 'fill'; readonly from?: string; readonly name?: string; readonly type?: string };
+
+export type PanelState = Extract<ToPage, { kind: 'state' }>;
 
 const aboutQuestion = ['ask', 'askForReal', 'everywhere', 'watch', 'copyDig', 'openResolver'] as const;
 

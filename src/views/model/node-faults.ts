@@ -17,6 +17,8 @@ export class NodeFaults {
   #byName: ReadonlyMap<string, NodeFault> = new Map();
   #isStoreOff = false;
   #turn = 0;
+  /** In a mystery, the reader has to find out which node is cut off. */
+  hidesCuts = false;
 
   constructor(
     private readonly client: EngineClient,
@@ -47,7 +49,7 @@ export class NodeFaults {
     const [faults, machines] = await Promise.all([lab.faults(), lab.nodes()]).catch(() => []);
     if (!faults || !machines || turn !== this.#turn) return;
 
-    const cut = new Map(faults.flatMap(describeCut));
+    const cut = new Map(this.hidesCuts ? [] : faults.flatMap(describeCut));
     const byName = new Map<string, NodeFault>();
     for (const { Hostname, renamed = Hostname, power, engine } of machines) {
       const offText = engine ? t('Engine off') : t('Off');

@@ -46,9 +46,9 @@ export class LessonProgress {
     return this.#done === this.lesson.steps.length;
   }
 
-  /** The reason why the lesson's next step isn't complete, in English. Undefined before the first check. */
+  /** Why the next step isn't complete, in English. Undefined before the first check, and in a mystery, as it names the cause. */
   get missing(): string | undefined {
-    return this.#missing;
+    return this.lesson.isMystery ? undefined : this.#missing;
   }
 
   get offersHint(): boolean {

@@ -49,12 +49,31 @@ it("readLesson parses a Markdown lesson whose comments hold each step's hint, so
       {
         title: 'Make a network',
         commands: '# not a heading\ndocker network create -d overlay shop',
-        hint: 'Type `docker network create --help`.',
+        hints: ['Type `docker network create --help`.'],
         line: 9,
       },
       { text: 'Now drain swarm-2.', commands: 'docker node update --availability drain swarm-2' },
     ],
   });
+});
+
+it('a mystery has a setup and several hints, which belong in their places', () => {
+  const head = '<!-- setup\ndocker network create a\n-->\n<!-- mystery -->\n';
+  const step =
+    '## Step\n<!-- hint one -->\n<!-- hint two -->\n<!-- explanation why -->\n<!-- do true -->\n<!-- expect\nfault: none\n-->\n';
+
+  expect(readLesson(`# Title\n${head}${step}`)).toMatchObject({
+    problems: [],
+    lesson: {
+      setup: 'docker network create a',
+      isMystery: true,
+      steps: [{ text: '', hints: ['one', 'two'], explanation: 'why' }],
+    },
+  });
+  expect(readLesson(`# Title\n${step}${head}`).problems.map(({ message }) => message)).toEqual([
+    '"setup" belongs in front of the first step',
+    '"mystery" belongs in front of the first step',
+  ]);
 });
 
 it('readLesson reports each mistake in a lesson with its line and column', () => {

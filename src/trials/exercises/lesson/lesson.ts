@@ -12,6 +12,10 @@ export interface Lesson {
   readonly introduction: string;
   /** The cluster that the lesson starts on. */
   readonly cluster: LessonCluster;
+  /** The shell commands that prepare the cluster, out of the reader's sight. */
+  readonly setup?: string;
+  /** True if the views keep their explanations to themselves until the reader asks for them. */
+  readonly isMystery: boolean;
   readonly steps: readonly LessonStep[];
 }
 
@@ -31,8 +35,10 @@ export interface LessonStep {
   readonly text: string;
   /** The shell commands that perform the step. */
   readonly commands: string;
-  /** The step's hint, in Markdown. */
-  readonly hint?: string;
+  /** The step's hints in Markdown, which the reader opens one after the other. */
+  readonly hints: readonly string[];
+  /** The Markdown that the reader sees once the step is done. */
+  readonly explanation?: string;
   /** The expectations that all hold once the step is done, and not before. */
   readonly expectations: readonly Expectation[];
   /** The line of the step's heading, from 1. */

@@ -17,7 +17,8 @@ export interface ParsedLesson {
 }
 
 /** The directives that a lesson can have in HTML comments, which rendered Markdown hides. */
-const notes = ['cluster', 'expect', 'hint', 'do'] as const;
+const headNotes = ['cluster', 'setup', 'mystery'] as const;
+const notes = [...headNotes, 'expect', 'hint', 'do', 'explanation'] as const;
 type Note = (typeof notes)[number];
 
 const defaultCluster: LessonCluster = { nodes: 3, managers: 1, profile: defaultProfile, seed: 1 };
@@ -28,6 +29,7 @@ interface Section {
   readonly line: number;
   text: string;
   shell: string[];
+  readonly hints: string[];
   readonly notes: Partial<Record<Note, string>>;
   expectations: readonly Expectation[];
 }
@@ -66,16 +68,26 @@ class LessonReader {
       title: title ?? '',
       introduction: head.text.trim(),
       cluster: this.#cluster,
+      ...(head.notes.setup && { setup: head.notes.setup }),
+      isMystery: head.notes.mystery !== undefined,
       steps: sections.map((section) => this.#step(section)),
     };
   }
 
-  #step({ title, line, text, shell, notes: { do: answer, hint, expect }, expectations }: Section): LessonStep {
+  #step({
+    title,
+    line,
+    text,
+    shell,
+    hints,
+    notes: { do: answer, expect, explanation },
+    expectations,
+  }: Section): LessonStep {
     const commands = (answer ?? shell.join('\n')).trim();
     if (expect === undefined) this.#problem(line, 'the step has no expectation: add a comment "<!-- expect"');
     if (commands === '')
       this.#problem(line, 'nothing says how to do the step: add a block of "sh", or a comment "<!-- do"');
-    return { title, line, text: text.trim(), commands, ...(hint === undefined ? {} : { hint }), expectations };
+    return { title, line, text: text.trim(), commands, hints, ...(explanation && { explanation }), expectations };
   }
 
   /** Reads a directive such as `<!-- hint ... -->`. Returns false if the token is ordinary text. */
@@ -93,8 +105,9 @@ class LessonReader {
       if (meant) this.#problem(line, `"${word}" is not known here. Did you mean "${meant}"?`);
       return true;
     }
-    if (isHead !== (note === 'cluster'))
-      this.#problem(line, isHead ? `"${note}" belongs to a step` : '"cluster" belongs in front of the first step');
+    if (isHead !== headNotes.some((known) => known === note))
+      this.#problem(line, isHead ? `"${note}" belongs to a step` : `"${note}" belongs in front of the first step`);
+    else if (note === 'hint') section.hints.push(body.trim());
     else if (section.notes[note] !== undefined) this.#problem(line, `"${note}" is here twice`);
     section.notes[note] = body.trim();
     const place = start + opening!.length + word.length;
@@ -129,6 +142,7 @@ const newSection = (title: string, line: number): Section => ({
   line,
   text: '',
   shell: [],
+  hints: [],
   notes: {},
   expectations: [],
 });

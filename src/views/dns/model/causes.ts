@@ -177,7 +177,10 @@ function explainFromSpecs(question: string, asker: Asker, directory: Directory):
 
   if (directory.network(name)?.Name === name)
     return {
-      text: t('{0} is a network, and only services and containers have names in the DNS.', name),
+      text:
+        directory.era === '1.12'
+          ? t('{0} is a network, and only services and containers have names in the DNS.', name)
+          : t('{0} is a network, and only the names of containers resolve.', name),
       brief: t('a network'),
     };
 

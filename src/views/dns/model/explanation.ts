@@ -35,15 +35,18 @@ export async function explainDnsReply(
   view: QueryContext,
 ): Promise<Explanation> {
   const { name, type } = question;
+  const isReverse = type === 'PTR' && isAddress(name);
+  const inHosts = isReverse && view.directory.era === '1.9' ? await findInHostsFile(name, view) : undefined;
+  if (inHosts) return { ...inHosts, isGood: true, name, from: describePlace(view.asker) };
+
   const data = reply.silent ? [] : reply.answers.map((record) => record.data);
   const known = troubleCauses(troubles);
   const isExplained = known.some(({ isNote }) => !isNote);
-  const part =
-    type === 'PTR' && isAddress(name)
-      ? await reverse(name, data, view)
-      : data.length === 0
-        ? await failure(question, dnsOutcome(reply), view, isExplained)
-        : await success(question, reply, view);
+  const part = isReverse
+    ? await reverse(name, data, view)
+    : data.length === 0
+      ? await failure(question, dnsOutcome(reply), view, isExplained)
+      : await success(question, reply, view);
   const lacks = part.lack ? [describeLack(part.lack, view.asker, isExplained)] : [];
   const gone = part.targets.flatMap((target) => target.behind ?? target).find(({ kind }) => kind === 'gone');
   const stale = gone && type !== 'PTR' && !isExplained ? [staleAddressCause(gone, reply, view.directory)] : [];
@@ -53,7 +56,20 @@ export async function explainDnsReply(
   // A long list pushes the notes out of view.
   const sentence =
     recordsOverUdp === undefined ? part.sentence : t('{0} UDP cut the answer off, so it came over TCP.', part.sentence);
-  return { ...part, sentence, causes, isGood, name, from: `${shortName(view.asker.name)} · ${view.asker.node}` };
+  return { ...part, sentence, causes, isGood, name, from: describePlace(view.asker) };
+}
+
+const describePlace = ({ name, node }: Asker): string => `${shortName(name)} · ${node}`;
+
+/** Docker 1.9 has no DNS server, but a program also finds the name of an address in its hosts file. */
+async function findInHostsFile(address: string, { asker, directory, lookUp }: QueryContext): Promise<Part | undefined> {
+  const container = directory.containerAt(address, asker);
+  if (!container || !(await lookUp(container.name, 'A')).includes(address)) return undefined;
+
+  const target: Target = { address, kind: 'container', owner: container.name, node: container.node };
+  const belongs = t('The address {0} belongs to {1}.', address, ownerText(target));
+  const source = t('The name comes from /etc/hosts, because Docker 1.9 has no DNS server for containers.');
+  return { sentence: `${belongs} ${source}`, targets: [target], causes: [] };
 }
 
 function describeTruncation({ flags }: Reply, recordsOverUdp: number | undefined): Cause[] {

@@ -45,7 +45,8 @@ export function describeLack({ service, known, all, names }: Lack, { node }: Ask
       service,
       names,
     ),
-    topic: 'missing record',
+    // A node that is cut off lacks other tasks than the rest do, and a table names both.
+    topic: `missing record ${names}`,
     advice: isExplained
       ? undefined
       : t('Wait for any update to finish. If the problem remains, check port 7946 between the nodes.'),

@@ -12,6 +12,8 @@ export function resultText({
 }: Pick<Answer, 'finding' | 'outcome' | 'stale' | 'real' | 'question'>): string {
   if (stale) return t('out of date');
   if (real && !real.verdict.isNote) return t('differs');
+  // In Docker 1.9, the hosts file answers in place of the DNS.
+  if (question.type === 'PTR' && finding?.isGood) return t('found');
   if (outcome === 'NXDOMAIN') return t('not found');
   if (outcome === 'NODATA') return t('no record');
   if (/^(SERVFAIL|REFUSED|NOTIMP|FORMERR|silence)$/.test(outcome)) return t('no answer');
