@@ -137,8 +137,8 @@ export default async function walk(workbench, step) {
       await workbench.runCommand('Swarmscope: Learn…');
       await workbench.question('Go on with the selected lesson');
       await page.locator('.quick-input-list .monaco-list-row.focused', { hasText: '1. Your first service' }).waitFor();
-      await shots('course');
-      await workbench.learnRow('Solve a Mystery');
+      await workbench.shot('course');
+      await workbench.learnRow('Solve a Mystery…');
       await workbench.answer('The same number gives the same mystery', '5');
       await workbench.dialog('Give up the unfinished lesson “Your first service”', 'Start the New Lesson');
 
