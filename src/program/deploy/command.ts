@@ -2,8 +2,10 @@
 import os from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { deploy as deployStacks } from '../../deploy/deploy';
+import type { Ownership } from '../../deploy/ownership';
 import { rollBack } from '../../deploy/roll-back';
 import { defaultTimeout, statusOf } from '../../deploy/run';
+import { removeTrials } from '../../deploy/trial/trials';
 import type { RollbackTarget } from '../../deploy/way-back';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import type { SwarmSettings } from '../../stack/project/types';
@@ -35,19 +37,7 @@ export async function deploy(args: readonly string[]): Promise<number> {
   return catchFailure(async () => {
     refuseEmptyArguments(values, positionals);
     const to = readTarget(values);
-    if (to === undefined) {
-      const request = await readStatedRequest(values, positionals);
-      const loaded = await loadStacks(request, values);
-      return await withRun(values, request.settings, async (run) => {
-        const own = await makeDeployRequest(run, loaded);
-        const stacks = [...own.stacks.keys()];
-        const endings = await deployStacks(own, makeSurface(run, stacks.length));
-
-        const status = sumUp(run, stacks, endings);
-        printJson(run, stacks, endings, status);
-        return status;
-      });
-    }
+    if (to === undefined) return deployFiles(values, positionals);
 
     const { stack, settings } = await readStatedStack(values, positionals);
     // A rollback sends the logins if the releases have, so only the option itself overrides that.
@@ -61,6 +51,25 @@ export async function deploy(args: readonly string[]): Promise<number> {
       return status;
     });
   }, describeError);
+}
+
+async function deployFiles(values: Values, positionals: readonly string[]): Promise<number> {
+  const request = await readStatedRequest(values, positionals);
+  const loaded = await loadStacks(request, values);
+  let isEdited = false;
+
+  const status = await withRun(values, request.settings, async (run) => {
+    const own = await makeDeployRequest(run, loaded);
+    const stacks = [...own.stacks.keys()];
+    const endings = await deployStacks(own, makeSurface(run, stacks.length));
+    isEdited = run.hasEditedFiles === true;
+    if (isEdited) return 1;
+
+    const result = sumUp(run, stacks, endings);
+    printJson(run, stacks, endings, result);
+    return result;
+  });
+  return isEdited ? deployFiles(values, positionals) : status;
 }
 
 const describeOtherTargets = (to: RollbackTarget): string =>
@@ -94,6 +103,7 @@ function withRun(given: Values, { context, ...settings }: SwarmSettings, act: (r
     gracePeriod: parseDurationOption(values['grace-period'], '--grace-period'),
     urls: [...new Set(values.url)].map(parseSiteUrl),
     detaches: values.detach,
+    trial: values.trial,
     withRegistryAuth: values['with-registry-auth'],
   } as const;
   const options = { values, gate, settings: own, ignored: readIgnoredCodes(values.ignore) };
@@ -108,7 +118,7 @@ function withRun(given: Values, { context, ...settings }: SwarmSettings, act: (r
   );
 }
 
-/** The milliseconds in which an interrupted run tries to tell other runs that it has stopped sending. */
+/** The milliseconds in which an interrupted run removes its trials, and tells other runs that it has stopped sending. */
 const farewellTime = 2_000;
 
 async function runUntilSignal(run: Run, stop: AbortController, act: (run: Run) => Promise<number>): Promise<number> {
@@ -128,7 +138,8 @@ async function runUntilSignal(run: Run, stop: AbortController, act: (run: Run) =
   const open = owned.flatMap(({ record }) => (record ? describeOpen(run, record) : []));
   printError(`interrupted. ${open.join('\n') || 'No release is unfinished.'}`);
 
-  await Promise.race([Promise.all(owned.map((own) => own.note({}))), sleep(farewellTime)]);
+  const leave = (own: Ownership) => removeTrials(run.client, own.history.stack).finally(() => own.note({}));
+  await Promise.race([Promise.allSettled(owned.map(leave)), sleep(farewellTime)]);
   return process.exit(128 + os.constants.signals[end]);
 }
 

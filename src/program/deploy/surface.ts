@@ -6,8 +6,11 @@ import type { Rollback } from '../../deploy/rollback';
 import { isRollback } from '../../deploy/rollback';
 import type { Proposal, Question, RunEvent } from '../../deploy/run';
 import type { Surface } from '../../deploy/session';
+import { describeChoices } from '../../deploy/trial/choose';
 import { describeStep } from '../../deploy/writes/apply';
+import { withoutLogLines } from '../../diagnosis/log-lines';
 import { english } from '../../formats/message';
+import { stops } from '../../problems/judgement';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { ReleaseRecord } from '../../stack/releases/record';
 import { describeRecord } from '../../stack/releases/words';
@@ -16,7 +19,9 @@ import { readClusterForTrial } from '../../trials/connections/manager/read';
 import { SharedReading } from '../../trials/doctor/shared-reading';
 import type { JudgedPlan } from '../../trials/plan/plan';
 import { reportOfRelease } from '../../trials/report/of-release';
-import { ask } from '../ask';
+import type { Report } from '../../trials/report/report';
+import { entriesOf, withEntries } from '../../trials/report/report';
+import { agrees, ask, readAnswer } from '../ask';
 import { readProjectSilences } from '../doctor-project';
 import { waitWithProgress } from '../doctor-wait';
 import { isPassedOn } from '../passed-on';
@@ -25,6 +30,7 @@ import { UsageError } from '../usage';
 import { printEnding } from './endings';
 import type { Run } from './run';
 import { canAsk, printReport, swarmName, tell } from './run';
+import { describeSafeUpdates, listEditedFiles, listSafeUpdates, writeSafeUpdates } from './safe-updates';
 
 export function makeSurface(run: Run, stackCount = 1): Surface {
   const { client, values, gate, ignored, signal } = run;
@@ -33,6 +39,7 @@ export function makeSurface(run: Run, stackCount = 1): Surface {
 
   function show(event: RunEvent): void {
     if (event.kind === 'waiting') tell(english(event.reason));
+    if (event.kind === 'trial' && !values.quiet) tell(english(event.text));
     if (event.kind === 'planned') printPlans(run, event.proposals);
     if (event.kind === 'owned') run.owned.set(event.ownership.history.stack, event.ownership);
     if (event.kind === 'step' && values.verbose) tell(describeStep(event.step));
@@ -58,6 +65,8 @@ export function makeSurface(run: Run, stackCount = 1): Surface {
       run.judgements.push(...judged.judgements);
       return judged;
     },
+    hidePrivate: (judged, specs) =>
+      isPassedOn(values) ? withoutPrivateValues(withoutLogLines(judged), { swarm: {}, specs }) : judged,
     confirm: (question) => confirm(run, question),
     progress: (_, work) => work({ signal, tell: show }),
     report(ending) {
@@ -78,7 +87,23 @@ function printPlans(run: Run, proposals: readonly Proposal[]): void {
 
   const release = proposals[0]?.release;
   if (release && isRollback(release)) printReport(run, reportOfRollback(run, release, plans));
-  else printReport(run, reportOfRelease(plans, { basis: run.basis, isVerbose: run.values.verbose }));
+  else
+    printReport(
+      run,
+      withTrials(reportOfRelease(plans, { basis: run.basis, isVerbose: run.values.verbose }), proposals),
+    );
+}
+
+/** A release that the plan stops gets no trial. */
+function withTrials(report: Report, proposals: readonly Proposal[]): Report {
+  const isStopped = proposals.some(({ plan }) => plan?.judgements.some(stops));
+  const lines = isStopped ? [] : describeChoices(proposals.flatMap(({ trials = [] }) => trials)).map(english);
+  const sections = [
+    ...report.sections,
+    { title: 'To update without an outage', entries: entriesOf(describeSafeUpdates(listSafeUpdates(proposals))) },
+    { title: 'Trial', entries: entriesOf(lines) },
+  ];
+  return { ...report, sections: withEntries(sections) };
 }
 
 function reportOfRollback(run: Run, release: Rollback, plans: readonly JudgedPlan[]) {
@@ -93,7 +118,8 @@ function reportOfRollback(run: Run, release: Rollback, plans: readonly JudgedPla
 }
 
 /** Throws UsageError without a terminal. */
-async function confirm({ values }: Run, question: Question): Promise<boolean> {
+async function confirm(run: Run, question: Question): Promise<boolean> {
+  const { values } = run;
   if ('outdated' in question) {
     const { found, message } = question.outdated;
     tell(found.conflicts ? message : `${message} Planning again.`);
@@ -110,5 +136,14 @@ async function confirm({ values }: Run, question: Question): Promise<boolean> {
   const stacks = releases.map(({ history }) => history.stack).join(', ');
   const target = releases.find(isRollback)?.target;
   const swarm = swarmName(values);
-  return ask(target ? `Return ${stacks} on ${swarm} to ${describeTarget(target)}?` : `Deploy ${stacks} to ${swarm}?`);
+  if (target) return ask(`Return ${stacks} on ${swarm} to ${describeTarget(target)}?`);
+
+  const updates = listSafeUpdates(question.proposals);
+  const files = listEditedFiles(updates).join(', ');
+  if (files) tell(`To write the edit against the outage into ${files} and plan again, answer e.`);
+
+  const answer = await readAnswer(`Deploy ${stacks} to ${swarm}?`, files ? 'y/N/e' : 'y/N');
+  run.hasEditedFiles = files !== '' && answer.toLowerCase() === 'e';
+  if (run.hasEditedFiles) process.stderr.write(writeSafeUpdates(updates));
+  return agrees(answer);
 }
