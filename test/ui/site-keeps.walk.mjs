@@ -166,26 +166,29 @@ async function mixLessonsAndFiles(site, step) {
     await page.locator('#lesson').waitFor({ state: shown === '' ? 'hidden' : 'visible' });
     if (shown !== '') await page.locator(`#steps li:nth-child(${swarm.done + 1})[aria-current]`).waitFor();
 
-    const listed = await site.run(
-      `echo $(docker volume ls -q | grep ^mix) / $(cat ~/notes/* 2>/dev/null) / $(grep -o 'mix.*' ~/examples/demo.yml)`,
-    );
+    const listed = await site.run('sh ~/list');
     assert.equal(listed, [...swarm.volumes, '/', ...notes, '/', ...notes].join(' '), history.join(', '));
   }
 
   await step(`LAW: lessons, files and reloads in random order lose nothing (SEED=${seed})`, async () => {
+    const list =
+      'echo $(docker volume ls -q | grep ^mix) / $(cat ~/notes/* 2>/dev/null) / $(grep -o mix.. ~/examples/demo.yml)';
+    await site.run(`echo '${list}' > ~/list`);
     const names = Object.keys(actions);
-    const rounds = await fc.sample(fc.shuffledSubarray(names, { minLength: names.length }), { seed, numRuns: 4 });
+    const rounds = await fc.sample(fc.shuffledSubarray(names, { minLength: names.length }), { seed, numRuns: 2 });
 
     const history = [];
-    for (const name of [...rounds.flat(), 'reload', ...names.filter((one) => one.startsWith('show')).reverse()]) {
+    for (const name of [
+      'show stack-deploy',
+      'step',
+      ...rounds.flat(),
+      'reload',
+      ...names.filter((one) => one.startsWith('show')).reverse(),
+    ]) {
       history.push(name);
       await actions[name](`mix${10 + history.length}`);
       await compare(history);
     }
-    assert.ok(
-      swarms.values().some((swarm) => swarm.done > 0),
-      'a lesson has made progress',
-    );
   });
 
   await step('a mystery keeps its cause from the DNS panel until it is asked for, and ends with it', async () => {

@@ -41,14 +41,9 @@ export async function startLesson(
 
 /** The lesson gets the larger part, because its commands and their output have long lines. */
 async function showMapBeside(): Promise<void> {
-  const { tabGroups } = vscode.window;
-  const wasAlone = tabGroups.all.length === 1;
+  const layout = { orientation: 0, groups: [{ size: 0.6 }, { size: 0.4 }] };
+  if (vscode.window.tabGroups.all.length === 1) await vscode.commands.executeCommand('vscode.setEditorLayout', layout);
   await vscode.commands.executeCommand('swarmscope.showTopology', { beside: true });
-  if (wasAlone)
-    await vscode.commands.executeCommand('vscode.setEditorLayout', {
-      orientation: 0,
-      groups: [{ size: 0.6 }, { size: 0.4 }],
-    });
 }
 
 async function mayReplace({ unfinished }: ActiveLesson): Promise<boolean> {
