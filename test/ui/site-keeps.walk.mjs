@@ -170,26 +170,26 @@ async function mixLessonsAndFiles(site, step) {
     assert.equal(listed, [...swarm.volumes, '/', ...notes, '/', ...notes].join(' '), history.join(', '));
   }
 
-  await step(`LAW: lessons, files and reloads in random order lose nothing (SEED=${seed})`, async () => {
-    const list =
-      'echo $(docker volume ls -q | grep ^mix) / $(cat ~/notes/* 2>/dev/null) / $(grep -o mix.. ~/examples/demo.yml)';
-    await site.run(`echo '${list}' > ~/list`);
-    const names = Object.keys(actions);
-    const rounds = await fc.sample(fc.shuffledSubarray(names, { minLength: names.length }), { seed, numRuns: 2 });
+  const names = Object.keys(actions);
+  const rounds = await fc.sample(fc.shuffledSubarray(names, { minLength: names.length }), { seed, numRuns: 2 });
+  const lastLook = ['reload', ...names.filter((name) => name.startsWith('show')).reverse()];
+  const list =
+    'echo $(docker volume ls -q | grep ^mix) / $(cat ~/notes/* 2>/dev/null) / $(grep -o mix.. ~/examples/demo.yml)';
+  const history = [];
 
-    const history = [];
-    for (const name of [
-      'show stack-deploy',
-      'step',
-      ...rounds.flat(),
-      'reload',
-      ...names.filter((one) => one.startsWith('show')).reverse(),
-    ]) {
-      history.push(name);
-      await actions[name](`mix${10 + history.length}`);
-      await compare(history);
-    }
-  });
+  for (const [index, round] of [['show stack-deploy', 'step'], ...rounds, lastLook].entries()) {
+    await step(
+      `LAW: lessons, files and reloads in random order lose nothing (part ${index + 1}, SEED=${seed})`,
+      async () => {
+        if (index === 0) await site.run(`echo '${list}' > ~/list`);
+        for (const name of round) {
+          history.push(name);
+          await actions[name](`mix${10 + history.length}`);
+          await compare(history);
+        }
+      },
+    );
+  }
 
   await step('a mystery keeps its cause from the DNS panel until it is asked for, and ends with it', async () => {
     page.once('dialog', (dialog) => dialog.accept('5'));
