@@ -21,7 +21,8 @@ import { TrialInputReader } from './trial-input';
 export interface ConnectionsState {
   /**
    * `unknown`: this swarm has no results yet, and at most an outline. `outdated`: the swarm or the displayed moment has
-   * changed since the last trial, or the manager doesn't answer. `failed`: the swarm couldn't be copied.
+   * changed since the last trial, or the manager doesn't answer. `failed`: the swarm couldn't be copied, or a mystery
+   * holds the results back.
    */
   readonly status: 'unknown' | 'current' | 'outdated' | 'failed';
   readonly tried: readonly TriedConnection[];
@@ -383,7 +384,7 @@ export class LiveConnections {
     }
     if (model.holdsBack) {
       const note = t('In a mystery, the map shows no connections until you choose Let the Views Explain.');
-      return { status: 'unknown', tried: noConnections, note };
+      return { status: 'failed', tried: noConnections, note };
     }
     if (!this.#results) {
       const note = t("Testing the connections… So far, the map shows only what the services' settings declare.");
