@@ -79,7 +79,7 @@ export class FaultList implements vscode.TreeDataProvider<LabFault> {
   async read(): Promise<void> {
     this.#readLater.cancel();
     const { real, model, client } = this.#app;
-    const faults = real === undefined && !model.holdsBack ? await client.lab.faults() : [];
+    const faults = real === undefined && !model.faults.holdsBack ? await client.lab.faults() : [];
     if (isEqual(faults, this.#faults)) return;
     await this.#loadNames(faults);
     this.#faults = faults;

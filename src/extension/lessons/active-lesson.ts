@@ -124,7 +124,7 @@ export class ActiveLesson implements vscode.Disposable {
 
   #holdBackMystery(): void {
     const { model, session } = this.app;
-    model.holdsBack = session.isInLesson && this.unfinished?.isMystery === true;
+    model.faults.holdsBack = session.isInLesson && this.unfinished?.isMystery === true;
   }
 
   async #follow(): Promise<void> {
@@ -187,7 +187,7 @@ export class ActiveLesson implements vscode.Disposable {
     this.#changed.fire();
     if (!isNew || !progress.isOver) return;
 
-    this.app.model.holdsBack = false;
+    this.app.model.faults.holdsBack = false;
     this.finished(progress.lesson, uri);
   }
 

@@ -92,11 +92,11 @@ it('a mystery is set up on each new swarm, and its closed port shows only once t
   await window.reload();
   expect(await finish(window.app.client.lab.faults())).toHaveLength(1);
   expect(await describeNodes()).not.toContain('cut off');
-  window.app.model.holdsBack = false;
+  window.app.model.faults.holdsBack = false;
   expect(await describeNodes()).toContain('Data cut off');
 
   await start(window, 'mystery-4');
-  expect(window.app.model.holdsBack).toBe(true);
+  expect(window.app.model.faults.holdsBack).toBe(true);
   await window.run('leaveLesson');
-  expect(window.app.model.holdsBack).toBe(false);
+  expect(window.app.model.faults.holdsBack).toBe(false);
 });

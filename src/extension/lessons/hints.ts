@@ -20,14 +20,14 @@ export function showHint(app: App, [hint, ...later]: readonly string[], solve: (
   const explain = {
     label: t('Let the Views Explain'),
     async run() {
-      model.holdsBack = false;
+      model.faults.holdsBack = false;
     },
   };
 
   // A notification has no line breaks, so a semicolon stands between the commands of a block.
   const blocks = hint.split(fence).map((part, index) => (index % 2 === 1 ? part.trim().replaceAll('\n', '; ') : part));
   const text = toPlainText(blocks.join(' ')).replace(/\s+/g, ' ');
-  notifyWithButtons(app.log, 'information', text, [onward, model.holdsBack && explain]);
+  notifyWithButtons(app.log, 'information', text, [onward, model.faults.holdsBack && explain]);
 }
 
 /** Returns the button that the user has pressed. */

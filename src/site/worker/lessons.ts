@@ -87,7 +87,7 @@ export class Lessons {
     const openClient = async () => new EngineClient((await session.simulation()).transportFor());
     this.cluster = lesson.cluster;
     await this.#switchSimulation(async () => {
-      context.model.holdsBack = lesson.isMystery && !kept?.done;
+      context.model.faults.holdsBack = lesson.isMystery && !kept?.done;
       session.enterLesson();
       await session.startOver();
       const client = await openClient();
@@ -116,7 +116,7 @@ export class Lessons {
     await this.#putAside();
     await this.#switchSimulation(async () => {
       await session.leaveLesson();
-      context.model.holdsBack = false;
+      context.model.faults.holdsBack = false;
     });
     post({ kind: 'lesson' });
     this.postCourse();
@@ -157,7 +157,7 @@ export class Lessons {
 
     if (progress.isOver) {
       this.#finished = addFinished(this.#finished, this.#running.id);
-      this.#options.context.model.holdsBack = false;
+      this.#options.context.model.faults.holdsBack = false;
       this.postCourse();
     }
     const { done, offersHint: hint, missing = '' } = progress;

@@ -244,7 +244,7 @@ class Site {
         break;
       }
       case 'explain':
-        this.#context.model.holdsBack = false;
+        this.#context.model.faults.holdsBack = false;
         break;
       case 'forget histories':
         for (const { id } of await this.#context.client.lab.branches()) await this.#context.client.lab.removeBranch(id);

@@ -382,7 +382,7 @@ export class LiveConnections {
         note: t("The connections couldn't be tested: {0}", travel.limit),
       };
     }
-    if (model.holdsBack) {
+    if (model.faults.holdsBack) {
       const note = t('In a mystery, the map shows no connections until you choose Let the Views Explain.');
       return { status: 'failed', tried: noConnections, note };
     }
@@ -404,7 +404,7 @@ export class LiveConnections {
   /** Returns the results of the displayed moment. Each one holds until a service on its way changes. */
   #resultsForRows(): ConnectionResults | undefined {
     const results = this.#results;
-    if (!results || results.moment !== this.#moment || this.#options.model.holdsBack) return undefined;
+    if (!results || results.moment !== this.#moment || this.#options.model.faults.holdsBack) return undefined;
 
     const isUnchanged = (name: string) => {
       const tried = results.services.get(name);

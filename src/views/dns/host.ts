@@ -111,7 +111,7 @@ export class DnsHost {
   connectionsChanged(): void {
     if (!this.#environment.visible) return;
 
-    if (this.#hasHeldBack !== this.#context.model.holdsBack) this.#refreshSoon();
+    if (this.#hasHeldBack !== this.#context.model.faults.holdsBack) this.#refreshSoon();
     this.#watch?.touch();
     this.#follower?.touch();
     this.#environment.post({ kind: 'declared', names: this.#declaredBy(this.#lastAsker?.id ?? '') });
@@ -447,7 +447,7 @@ export class DnsHost {
       await environment.run(fix.command, { type: 'service', id: ID, name: Spec.Name });
       return fix.command !== 'showLogs';
     }
-    if (fix.kind === 'explain') this.#context.model.holdsBack = false;
+    if (fix.kind === 'explain') this.#context.model.faults.holdsBack = false;
     if (fix.kind === 'ask' || fix.kind === 'explain') return false;
 
     // A connection on the map gets the map's repair, which is tested on a copy and may belong in a stack file.
@@ -578,7 +578,7 @@ export class DnsHost {
       resolvers: this.#resolvers,
       strings: pageStrings(),
     };
-    this.#hasHeldBack = this.#context.model.holdsBack;
+    this.#hasHeldBack = this.#context.model.faults.holdsBack;
     place.post(this.#hasHeldBack ? withoutCauses(state) : state);
     if (told !== undefined) place.post({ kind: 'told', message: told });
     for (const message of this.#pending.splice(0)) place.post(message);

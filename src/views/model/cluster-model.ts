@@ -48,7 +48,6 @@ export class ClusterModel {
   readonly #listeners = new Set<(change: Change) => void>();
   #state: ModelState = 'stopped';
   #failure = '';
-  #holdsBack = false;
   #swarm = 'inactive';
   nodeName = '';
   /** The era of the displayed swarm, which may differ from the setting. */
@@ -103,7 +102,7 @@ export class ClusterModel {
       this.#emit({ ...noChange(), services: new Set(services) }),
     );
     this.data = new DataListing(this.#stored.lists, () => this.redraw());
-    this.faults = new NodeFaults(client, () =>
+    this.faults = new NodeFaults(client, this, () =>
       this.#emit({ ...noChange(), nodes: new Set(this.objects.nodes.values().map(({ ID }) => ID)) }),
     );
     this.#tasks = new TaskListing(this.#stored.lists, this.objects, {
@@ -271,20 +270,6 @@ export class ClusterModel {
     if (this.#refreshing && this.#time.clock) void this.faults.read();
     this.#stale = StaleSet.everything();
     this.#refreshSoon();
-  }
-
-  /** True while a mystery is open. The views then show what the swarm does, but no fault, verdict or cause. */
-  get holdsBack(): boolean {
-    return this.#holdsBack && this.simulated;
-  }
-
-  set holdsBack(isOn: boolean) {
-    if (isOn === this.#holdsBack) return;
-
-    this.#holdsBack = isOn;
-    this.faults.hidesCuts = isOn;
-    this.touchAll();
-    this.redraw();
   }
 
   /** Makes the views redraw, although no object has changed. */

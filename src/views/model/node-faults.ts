@@ -17,13 +17,26 @@ export class NodeFaults {
   #byName: ReadonlyMap<string, NodeFault> = new Map();
   #isStoreOff = false;
   #turn = 0;
-  /** In a mystery, the reader has to find out which node is cut off. */
-  hidesCuts = false;
+  #holdsBack = false;
 
   constructor(
     private readonly client: EngineClient,
+    private readonly model: { readonly simulated: boolean; readonly state: string },
     private readonly onChange: () => void,
   ) {}
+
+  /** True while a mystery is open. The views then show what the swarm does, but no cut, verdict or cause. */
+  get holdsBack(): boolean {
+    return this.#holdsBack && this.model.simulated;
+  }
+
+  set holdsBack(isOn: boolean) {
+    if (isOn === this.#holdsBack) return;
+
+    this.#holdsBack = isOn;
+    if (this.model.state === 'running') void this.read();
+    this.onChange();
+  }
 
   of(hostname: string): NodeFault | undefined {
     return this.#byName.get(hostname);
@@ -49,7 +62,7 @@ export class NodeFaults {
     const [faults, machines] = await Promise.all([lab.faults(), lab.nodes()]).catch(() => []);
     if (!faults || !machines || turn !== this.#turn) return;
 
-    const cut = new Map(this.hidesCuts ? [] : faults.flatMap(describeCut));
+    const cut = new Map(this.#holdsBack ? [] : faults.flatMap(describeCut));
     const byName = new Map<string, NodeFault>();
     for (const { Hostname, renamed = Hostname, power, engine } of machines) {
       const offText = engine ? t('Engine off') : t('Off');
