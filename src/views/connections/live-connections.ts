@@ -21,7 +21,8 @@ import { TrialInputReader } from './trial-input';
 export interface ConnectionsState {
   /**
    * `unknown`: this swarm has no results yet, and at most an outline. `outdated`: the swarm or the displayed moment has
-   * changed since the last trial, or the manager doesn't answer. `failed`: the swarm couldn't be copied.
+   * changed since the last trial, or the manager doesn't answer. `failed`: the swarm couldn't be copied, or a mystery
+   * holds the results back.
    */
   readonly status: 'unknown' | 'current' | 'outdated' | 'failed';
   readonly tried: readonly TriedConnection[];
@@ -381,6 +382,10 @@ export class LiveConnections {
         note: t("The connections couldn't be tested: {0}", travel.limit),
       };
     }
+    if (model.faults.holdsBack) {
+      const note = t('In a mystery, the map shows no connections until you choose Let the Views Explain.');
+      return { status: 'failed', tried: noConnections, note };
+    }
     if (!this.#results) {
       const note = t("Testing the connections… So far, the map shows only what the services' settings declare.");
       return { status: 'unknown', tried: this.#outline, note: this.#outline.length > 0 ? note : '' };
@@ -399,7 +404,7 @@ export class LiveConnections {
   /** Returns the results of the displayed moment. Each one holds until a service on its way changes. */
   #resultsForRows(): ConnectionResults | undefined {
     const results = this.#results;
-    if (!results || results.moment !== this.#moment) return undefined;
+    if (!results || results.moment !== this.#moment || this.#options.model.faults.holdsBack) return undefined;
 
     const isUnchanged = (name: string) => {
       const tried = results.services.get(name);

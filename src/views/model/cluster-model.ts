@@ -102,7 +102,7 @@ export class ClusterModel {
       this.#emit({ ...noChange(), services: new Set(services) }),
     );
     this.data = new DataListing(this.#stored.lists, () => this.redraw());
-    this.faults = new NodeFaults(client, () =>
+    this.faults = new NodeFaults(client, this, () =>
       this.#emit({ ...noChange(), nodes: new Set(this.objects.nodes.values().map(({ ID }) => ID)) }),
     );
     this.#tasks = new TaskListing(this.#stored.lists, this.objects, {
