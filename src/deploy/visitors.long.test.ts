@@ -49,7 +49,7 @@ async function release(file: object, status = 200) {
   return { ...ending, alarms, listed, crashes, text: bill, seconds: (clock.now() - start) / 1_000 };
 }
 
-const swarms = Array.from({ length: 5 }, () => openSwarm(1));
+const swarms = Array.from({ length: 6 }, () => openSwarm(1));
 await Promise.all(swarms);
 
 it('a release that answers with errors fails after 15 seconds of them, and its record keeps the bill', async () => {
@@ -70,6 +70,12 @@ it('a slow start is no failure, and the run says that the task may be starting',
 it('the second crash ends the run', async () => {
   const late = { entrypoint: ['sh', '-c', 'nginx; sleep 20; exit 1'] };
   expect(await release(fileWith(late))).toMatchObject({ outcome: 'failed', crashes: 2 });
+});
+
+it('a service may crash more often while a new database of the release starts', async () => {
+  const file = fileWith({ entrypoint: ['sh', '-c', 'nginx; sleep 20; exit 1'] });
+  const { crashes } = await release({ ...file, services: { ...file.services, cache: { image: 'redis:7' } } });
+  expect(crashes).toBeGreaterThan(2);
 });
 
 it('a release that replaces no task costs nothing', async () => {

@@ -127,7 +127,7 @@ export function findReadyTime(
   return others.reduce((latest, task) => Math.max(latest, readyTimeOf(task)), 0);
 }
 
-function readyTimeOf(task: Task): number {
+export function readyTimeOf(task: Task): number {
   const since = Date.parse(stateSince(task));
   if (isRunning(task)) return since + (hasHealthCheck(task.Spec) ? 0 : startGrace);
   if (task.Status.State === 'complete') return since;

@@ -2,9 +2,11 @@
 // display.
 import type { Service, Task } from '../api';
 import { say } from '../formats/message';
+import { isDatabase } from '../observation/data/servers';
 import type { Observation } from '../observation/observation';
 import { isRolledBack } from '../observation/observation';
-import { hasSpec, isLive } from '../observation/slots';
+import { peersUsedBy } from '../observation/peers';
+import { isLive } from '../observation/slots';
 import type { ServiceProblem } from '../observation/swarm-problem';
 import { causeOf } from '../rules/codes';
 import { rolledBack } from '../rules/updates/rolled-back';
@@ -13,7 +15,7 @@ import type { Lifetime } from '../stack/releases/lifetime';
 import { lifetimeOf, recentTime } from '../stack/releases/lifetime';
 import type { ServiceState } from './state';
 import { stateOf } from './state';
-import { findReadyTime, startGrace, updatedEarlier } from './wait-scope';
+import { findReadyTime, readyTimeOf, startGrace, updatedEarlier } from './wait-scope';
 
 /** The milliseconds for which the wait for a stack wants a task without a health check to run. */
 export const defaultMinUptime = 30_000;
@@ -121,8 +123,7 @@ export class DeploymentWatch {
       // With a paused update the wait fails anyway, so nothing is worth waiting for.
       const mayWait = entry.state.kind === 'sick' && !entry.pause;
       const readyAt = mayWait ? findReadyTime(entry.service, services, byService, neighbours) : undefined;
-      const own = byService.get(entry.service.ID) ?? [];
-      return this.#failureOf(entry, now, readyAt) ?? this.#repeatedCrash(entry, own, readyAt) ?? [];
+      return this.#failureOf(entry, now, readyAt) ?? this.#repeatedCrash(entry, services, byService, swarm) ?? [];
     });
     const outcome =
       failures.length > 0 ? 'failed' : followed.every(({ state }) => state.kind === 'well') ? 'well' : undefined;
@@ -182,19 +183,29 @@ export class DeploymentWatch {
     return { ...entry, problem, grace: isCrash(cause) ? (shared ?? gracePeriods.other) : undefined };
   }
 
-  /** The second crash decides if the service was well before, and nothing that it may need was starting by then. */
-  #repeatedCrash(entry: WatchedService, tasks: readonly Task[], readyAt = 0): Failure | undefined {
+  /** The second crash decides if the service was well before, unless the deployment has restarted what it may need. */
+  #repeatedCrash(
+    entry: WatchedService,
+    services: readonly Service[],
+    tasks: ReadonlyMap<string | undefined, readonly Task[]>,
+    swarm: Observation,
+  ): Failure | undefined {
     const { service, state } = entry;
-    const { wereWell, gracePeriod } = this.options;
+    const { wereWell, gracePeriod, startedAt = 0 } = this.options;
     const [problem] = state.problems;
     if (!problem || !isCrash(problem) || gracePeriod !== undefined || !wereWell?.has(service.ID)) return undefined;
 
-    const crashed = tasks.filter((task) => task.Status.State === 'failed' && hasSpec(task, service.Spec.TaskTemplate));
-    const isAgain = [...Map.groupBy(crashed, ({ Slot, NodeID }) => Slot ?? NodeID).values()].some(
-      (own) =>
-        own.filter(({ CreatedAt }) => Date.parse(CreatedAt) >= Math.max(readyAt, this.options.startedAt ?? 0)).length >=
-        2,
+    const listSince = ({ ID }: Service, time: number) =>
+      (tasks.get(ID) ?? []).filter(({ CreatedAt }) => Date.parse(CreatedAt) >= time);
+    const named = peersUsedBy(service, undefined, swarm);
+    const needed = services.filter(
+      (other) =>
+        other !== service && (named.includes(other) || isDatabase(other.Spec.TaskTemplate.ContainerSpec ?? {})),
     );
+    const readyAt = Math.max(startedAt, ...needed.flatMap((other) => listSince(other, startedAt)).map(readyTimeOf));
+
+    const crashed = listSince(service, readyAt).filter(({ Status }) => Status.State === 'failed');
+    const isAgain = Map.groupBy(crashed, ({ Slot, NodeID }) => Slot ?? NodeID).size < crashed.length;
     return isAgain ? { ...entry, problem: entry.pause ?? problem } : undefined;
   }
 

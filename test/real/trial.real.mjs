@@ -40,10 +40,10 @@ async function openSite(swarm, stack, takesEdit) {
   }
   await visitors.untilCalm(40);
 
-  async function release(name, variables) {
+  async function release(name, variables, ...options) {
     write(variables);
     const [before, start] = [visitors.countFailures(), performance.now()];
-    const { status, out, err } = await deploy('--yes', '--failure-action', 'rollback');
+    const { status, out, err } = await deploy('--yes', '--failure-action', 'rollback', ...options);
     const seconds = Math.round((performance.now() - start) / 1_000);
     if (process.env.VERBOSE) console.log(out + err);
 
@@ -78,6 +78,10 @@ async function countLossOfGoodReleases(swarm) {
     assert.equal(text.match(/has stayed up, and does as well/g)?.length, 2, text);
     sum += lost;
   }
+
+  // Its time shows what the trials add.
+  const last = { RELEASE: 'last' };
+  await site.release('a release without a trial', { web: last, api: last }, '--trial=false');
   return sum;
 }
 

@@ -40,6 +40,6 @@ it('the edit keeps the rest of the file, and is offered only once', () => {
   applySafeUpdate(yaml, update);
 
   expect(yaml.text()).toContain('web: # ours\n    image: acme/web\n');
-  expect(parse(yaml.text()).services.web.healthcheck.test).toContain('$$HOSTNAME 3000');
+  expect(parse(yaml.text()).services.web.healthcheck.test).toContain('127.0.0.1 3000');
   expect(find(yaml.text())).toBeUndefined();
 });

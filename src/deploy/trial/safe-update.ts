@@ -21,9 +21,9 @@ export interface SafeUpdate {
   readonly caveats: readonly Message[];
 }
 
-/** BusyBox has `nc`, and Debian has `bash`. A program may listen only on the address of its host name. */
+/** BusyBox has `nc`, and Debian has `bash`. */
 const checkPort = (port: number): YamlValue => ({
-  test: `nc -w 1 $$HOSTNAME ${port} </dev/null || bash -c "</dev/tcp/$$HOSTNAME/${port}"`,
+  test: `nc -w 1 127.0.0.1 ${port} </dev/null || bash -c "</dev/tcp/127.0.0.1/${port}"`,
   interval: '5s',
   start_period: '2m',
 });

@@ -17,9 +17,9 @@ import { deploy } from './command';
 import { history } from './history';
 
 /** Serves a swarm that advances its clock whenever a client lists the tasks, so that no wait takes real time. */
-async function openSwarm(files: Readonly<Record<string, string>> = {}) {
+async function openSwarm(files: Readonly<Record<string, string>> = {}, images?: string) {
   const folder = folderWith({ '.git/HEAD': '', ...files });
-  const simulation = await openSimulation({ paused: true });
+  const simulation = await openSimulation({ paused: true, ...(images && { config: { images } }) });
   const { client } = simulation;
   const hooks = { beforeWrite: async (_path: string): Promise<unknown> => undefined };
   const writes: string[] = [];
@@ -543,4 +543,39 @@ it('--format json prints one result, with the release, the problems and the roll
   const [failed] = (await send(larger, '--failure-action', 'rollback')).stacks;
   expect(failed).toMatchObject({ outcome: 'failed', release: 2, rollback: { outcome: 'well', restores: 1 } });
   expect(failed.findings).toContainEqual(expect.objectContaining({ severity: 'error' }));
+});
+
+it('the example’s bad release fails its trial, and a pipe gets no line of its log', async () => {
+  const read = (name: string) =>
+    fs.readFileSync(path.join(import.meta.dirname, '../../../examples/trial', name), 'utf8');
+  const images = `${read('releases.yml')}    logs: "Error: no account for Ann Lee\\n"\n`;
+  const { start, folder, client } = await openSwarm({ 'shop.yml': read('shop.yml') }, images);
+  const send = (...args: string[]) => start('--yes', '--stack', 'shop', `${folder}/shop.yml`, ...args);
+  const first = await send();
+  expect(first.status, first.out + first.err).toBe(0);
+
+  vi.stubEnv('TAG', '2');
+  const { status, out, err } = await send();
+  expect([status, (await client.services.list()).length]).toEqual([1, 2]);
+  expect(out).toMatch(/Tried first.*shop_web.*\[trial-failed\]/s);
+  expect(out).not.toMatch(/Goes down|Ann Lee/);
+  expect(err).toContain('nothing to take back');
+  expect((await send('--show-values')).out).toContain('Ann Lee');
+  expect((await send('--trial=false')).out).not.toContain('trial');
+});
+
+it('the answer e writes the edit against an outage, and plans again', async () => {
+  const { release, folder, writes } = await openSwarm();
+  const web = (tag: number) => ({ web: { image: `nginx:1.${tag}`, ports: ['80:80'] } });
+  await release(web(27), '--yes');
+
+  typeAnswer('n');
+  expect((await release(web(28))).out).toMatch(/without an outage:\n {2}Give web a health check, order: start-first/);
+  expect(fs.readFileSync(`${folder}/shop.yml`, 'utf8')).not.toContain('start-first');
+
+  typeAnswer('e', 'n');
+  const { out, err } = await release(web(28));
+  expect(err).toMatch(/\[y\/N\/e\].*start-first.*\[y\/N\] /s);
+  expect(out.split('Plan for stack')[2]).toMatch(/would work.*Tried first/s);
+  expect([fs.readFileSync(`${folder}/shop.yml`, 'utf8').includes('start-first'), writes]).toEqual([true, []]);
 });
