@@ -1,8 +1,8 @@
 # A site whose updates lose no request, and whose bad release fails its trial. Run these commands in this folder:
 #
-#   swarmscope serve --host unix:///tmp/shop.sock --images releases.yml &
-#   swarmscope deploy --host unix:///tmp/shop.sock --yes --stack shop shop.yml
-#   TAG=2 swarmscope deploy --host unix:///tmp/shop.sock --yes --stack shop shop.yml
+#   swarmscope serve --host unix://$PWD/shop.sock --images releases.yml &
+#   swarmscope deploy --host unix://$PWD/shop.sock --yes --stack shop shop.yml
+#   TAG=2 swarmscope deploy --host unix://$PWD/shop.sock --yes --stack shop shop.yml
 services:
   proxy:
     image: traefik:v3.6.2

@@ -1,4 +1,15 @@
 // What can be wrong with a mystery's site, how to find it, and how to repair it.
+
+import { ambiguousName } from '../../rules/names/ambiguous-name';
+import { noSharedNetwork } from '../../rules/names/no-shared-network';
+import { ownLocalhost } from '../../rules/names/own-localhost';
+import { unknownName } from '../../rules/names/unknown-name';
+import { dataPortClosed } from '../../rules/networks/data-port-closed';
+import { espBlocked } from '../../rules/networks/esp-blocked';
+import { gossipPortClosed } from '../../rules/networks/gossip-port-closed';
+import { largePackets } from '../../rules/networks/large-packets';
+import { loopbackOnly } from '../../rules/ports/loopback-only';
+import { portNotServed } from '../../rules/ports/port-not-served';
 import { t } from '../model/l10n';
 import type { Site, Wiring } from './mystery-site';
 import { mountServerConfig, writeServerConfig } from './mystery-site';
@@ -41,8 +52,8 @@ const pointAtBackEnd = ({ front, back, port }: Site) => [
  * The causes by the codes that `doctor` gives them. A number chooses among them by position, so a new or moved entry
  * changes the mystery behind every link.
  */
-export const mysteryCauses = {
-  'no-shared-network': ({ front, back, otherNetwork }) => ({
+export const mysteryCauses: Readonly<Record<string, (site: Site) => MysteryCause>> = {
+  [noSharedNetwork.code]: ({ front, back, otherNetwork }) => ({
     wiring: { backNetwork: otherNetwork },
     layer: layers.name(),
     evidence: [lookUp(back), showNetworks(front, back)],
@@ -51,7 +62,7 @@ export const mysteryCauses = {
     repair: [`docker service update --network-add ${otherNetwork} ${front}`],
   }),
 
-  'unknown-name': (site) => ({
+  [unknownName.code]: (site) => ({
     wiring: {
       backendUrl: `http://${site.back}-api:${site.port}`,
       backNetwork: `name=${site.network},alias=${site.back}_api`,
@@ -69,7 +80,7 @@ export const mysteryCauses = {
     repair: pointAtBackEnd(site),
   }),
 
-  'own-localhost': (site) => ({
+  [ownLocalhost.code]: (site) => ({
     wiring: { backendUrl: `http://localhost:${site.port}` },
     layer: layers.name(),
     evidence: [showVariables(site.front)],
@@ -78,7 +89,7 @@ export const mysteryCauses = {
     repair: pointAtBackEnd(site),
   }),
 
-  'ambiguous-name': (site) => ({
+  [ambiguousName.code]: (site) => ({
     wiring: {
       backendUrl: `http://api:${site.port}`,
       backNetwork: `name=${site.network},alias=api`,
@@ -97,7 +108,7 @@ export const mysteryCauses = {
     repair: pointAtBackEnd(site),
   }),
 
-  'port-not-served': (site) => ({
+  [portNotServed.code]: (site) => ({
     wiring: { backendUrl: `http://${site.back}:${site.publishedPort}` },
     layer: layers.port(),
     evidence: [showVariables(site.front), showServerConfig(site.back)],
@@ -108,7 +119,7 @@ export const mysteryCauses = {
     repair: pointAtBackEnd(site),
   }),
 
-  'loopback-only': ({ back, port }) => ({
+  [loopbackOnly.code]: ({ back, port }) => ({
     wiring: { listen: `127.0.0.1:${port}` },
     layer: layers.port(),
     evidence: [`docker exec $ID curl -sSI ${back}:${port}`, showServerConfig(back)],
@@ -120,7 +131,7 @@ export const mysteryCauses = {
     ],
   }),
 
-  'gossip-port-closed': (site) => ({
+  [gossipPortClosed.code]: (site) => ({
     wiring: { dropped: ['-p tcp --dport 7946', '-p udp --dport 7946'] },
     layer: layers.name(),
     evidence: [lookUp(site.back), showNetworks(site.front, site.back), showFirewall(site)],
@@ -129,7 +140,7 @@ export const mysteryCauses = {
     repair: openFirewall(site),
   }),
 
-  'data-port-closed': (site) => ({
+  [dataPortClosed.code]: (site) => ({
     wiring: { dropped: ['-p udp --dport 4789'] },
     layer: layers.path(),
     evidence: [ping(site.back), showFirewall(site)],
@@ -138,7 +149,7 @@ export const mysteryCauses = {
     repair: openFirewall(site),
   }),
 
-  'esp-blocked': (site) => ({
+  [espBlocked.code]: (site) => ({
     wiring: { isEncrypted: true, dropped: ['-p esp'] },
     layer: layers.path(),
     evidence: [ping(site.back), `docker network inspect -f '{{.Options}}' ${site.network}`, showFirewall(site)],
@@ -151,7 +162,7 @@ export const mysteryCauses = {
     repair: openFirewall(site),
   }),
 
-  'large-packets': ({ front, back, network }) => ({
+  [largePackets.code]: ({ front, back, network }) => ({
     wiring: { pathMtu: 1400 },
     layer: layers.path(),
     evidence: [ping(back), ping(back, '-s 1422 ')],
@@ -163,6 +174,4 @@ export const mysteryCauses = {
       `docker service update --network-rm ${network} --network-add narrow ${front}`,
     ],
   }),
-} satisfies Record<string, (site: Site) => MysteryCause>;
-
-export type MysteryCode = keyof typeof mysteryCauses;
+};

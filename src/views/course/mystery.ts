@@ -1,16 +1,14 @@
 // Writes the lesson of a mystery. Its number decides everything, so a whole class gets the same one in any language.
 import { Random } from '../../simulation/runtime';
 import { t } from '../model/l10n';
-import type { MysteryCause, MysteryCode } from './mystery-causes';
 import { mysteryCauses } from './mystery-causes';
 import { mysteryName } from './mystery-name';
-import type { Site } from './mystery-site';
 import { drawSite, frontPort, wireSoundly, writeSetup } from './mystery-site';
 
-export function drawMystery(number: number): { readonly site: Site; readonly code: MysteryCode } {
+export function drawMystery(number: number) {
   const random = new Random(number);
-  const codes = Object.keys(mysteryCauses) as MysteryCode[];
-  return { site: drawSite(random.stream('site')), code: random.stream('cause').pick(codes) };
+  const [code, describe] = random.stream('cause').pick(Object.entries(mysteryCauses));
+  return { site: drawSite(random.stream('site')), code, describe };
 }
 
 /** The requests in a row that a sporadic fault doesn't let through by chance. */
@@ -21,9 +19,9 @@ const shell = (...lines: readonly string[]): string => ['```sh', ...lines, '```'
 
 /** Returns the Markdown of the lesson. */
 export function writeMystery(number: number): string {
-  const { site, code } = drawMystery(number);
+  const { site, describe } = drawMystery(number);
   const { front, back, path } = site;
-  const { layer, evidence, cause, background, repair, isSporadic, ...fault }: MysteryCause = mysteryCauses[code](site);
+  const { layer, evidence, cause, background, repair, isSporadic, ...fault } = describe(site);
   const wiring = { ...wireSoundly(site), ...fault.wiring };
 
   const url = `http://swarm-1:${frontPort}${path}`;
