@@ -1,6 +1,6 @@
 import type { NetworkResource, Service, SystemInfo } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import { isBrokenAnswer } from '../../client/transport';
+import { isBrokenAnswer, isRefusal } from '../../client/transport';
 import { fromBase64 } from '../../simulation/runtime/base64';
 import type { ClusterView } from '../checks';
 import type { ManagerView } from '../checks/cluster/cluster-view';
@@ -84,7 +84,10 @@ export async function readSnapshot(client: EngineClient, showValues = false): Pr
   return showValues ? snapshot : keepReadTexts(snapshot);
 }
 
-/** Fetches the networks that services use but the API doesn't list, such as the managers' `host`. */
+/**
+ * Fetches the networks that services use but the API doesn't list, such as the managers' `host`. An engine without a
+ * leader lists none of the swarm's. So only a refusal is an answer here, or each would be taken for `host`.
+ */
 async function unlistedNetworks(
   client: EngineClient,
   services: readonly Service[],
@@ -93,8 +96,10 @@ async function unlistedNetworks(
   const known = new Set(networks.flatMap(({ Id, Name }) => [Id, Name]));
   const used = services.flatMap(({ Spec }) => Spec.TaskTemplate.Networks ?? Spec.Networks ?? []);
   const missing = new Set(used.flatMap(({ Target }) => (Target && !known.has(Target) ? [Target] : [])));
+  const unlessRefused = (error: unknown) =>
+    isRefusal(error) && error.status < 500 ? undefined : Promise.reject(error);
   const found = await Promise.all(
-    [...missing].map((id) => ask(client, 'networks', ifAllowed(client.networks.inspect(id)))),
+    [...missing].map((id) => ask(client, 'networks', client.networks.inspect(id).catch(unlessRefused))),
   );
   return found.filter((network) => network !== undefined);
 }
