@@ -106,8 +106,8 @@ class Scene {
   }
 
   deploy(args, variables) {
-    // Random edits often do harm, such as a volume that goes. They are meant here.
-    const command = [program, 'deploy', '--yes', '--fail-on', 'failure', ...args];
+    // Random edits often do harm, such as a volume that goes. They are meant here. Docker has no trial to compare.
+    const command = [program, 'deploy', '--yes', '--fail-on', 'failure', '--trial=false', ...args];
     return this.ours.record(() => this.run(process.execPath, command, variables));
   }
 }
