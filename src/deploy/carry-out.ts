@@ -199,20 +199,22 @@ class Sending {
 
   /** Waits for what a service needs, and tries it. `listOpen` returns this step and the later ones. */
   async #mayWrite(step: Step, listOpen: () => Step[]): Promise<boolean> {
-    const { release } = this.confirmed;
     const { own, trials } = this.start;
+    const { minUptime } = this.run.settings;
     const callees = trials.callees.get(step.name) ?? [];
-    if (!(await this.#awaitReady(release.prerequisites.get(step.name) ?? [], this.run.settings.minUptime)))
-      return false;
-    if (!(await this.#awaitReady(trials.listJobsBefore(step.name), 0))) return false;
+    if (!(await this.#awaitReady(trials.listJobsBefore(step.name), minUptime))) return false;
     if (!trials.isDue(step)) return this.#awaitReady(callees, 0);
+
+    const early = trials.listEarly(listOpen());
+    const jobs = early.flatMap(({ name }) => trials.listJobsBefore(name));
+    if (!(await this.#awaitReady(jobs, minUptime))) return false;
 
     const isOwner = async () => {
       if (!(await own?.isOwner())) this.#stop = { outcome: 'replaced' };
       return !this.#stop;
     };
     if (!(await isOwner())) return false;
-    await trials.startEarly(listOpen(), this.#ready);
+    for (const one of early) await trials.start(one);
     if (!(await this.#awaitReady(callees, 0)) || !(await isOwner())) return false;
 
     const failure = await trials.judge(step);

@@ -173,6 +173,13 @@ describe('the order', () => {
     expect(ended.outcome).toBe('well');
   });
 
+  it('tries servers side by side also if only one of them lists an unchanged migration', async () => {
+    const done = { image: 'alpine', command: 'true', deploy: { restart_policy: { condition: 'on-failure' } } };
+    const before = { app: server(), backend: server({ depends_on: ['migrate'] }), migrate: done };
+    const { writes } = await release(before, { app: newTag, backend: newTag });
+    expect(writes).toEqual(['migrate', 'app-trial', 'backend-trial', 'app', 'backend']);
+  });
+
   it('touches neither the failing service nor a later one', async () => {
     const before = { app: server({ depends_on: ['backend'] }, { replicas: 1 }), backend: server() };
     const ended = await release(before, { app: newTag, backend: crash(0) });

@@ -77,22 +77,25 @@ export class Trials {
     return kind === 'services' && action === 'update' && this.#choices.has(name);
   }
 
-  /** Not even the trial of a service starts before these migrations have completed. */
+  /** Returns a service's prerequisites and migrations. Not even its trial starts before them. */
   listJobsBefore(name: string): string[] {
-    const { state, history } = this.#release;
+    const { state, history, prerequisites } = this.#release;
     const callees = this.callees.get(name) ?? [];
-    return state
-      .filter((spec) => callees.includes(spec.Name) && runsOnce(spec, toObservation(history.cluster)))
-      .map(({ Name }) => Name);
+    const migrations = state.filter(
+      (spec) => callees.includes(spec.Name) && runsOnce(spec, toObservation(history.cluster)),
+    );
+    return [...(prerequisites.get(name) ?? []), ...migrations.map(({ Name }) => Name)];
   }
 
-  /** Starts all trials that wait for no job, so that their times overlap. One that reserves room waits for its turn. */
-  async startEarly(steps: readonly Step[], ready: ReadonlySet<string>): Promise<void> {
-    for (const step of steps.filter((one) => this.isDue(one))) {
-      const jobs = [...(this.#release.prerequisites.get(step.name) ?? []), ...this.listJobsBefore(step.name)];
+  /** Returns the open steps whose trials may run side by side. One that reserves room or lacks a job waits for its turn. */
+  listEarly(open: readonly Step[]): Step[] {
+    const unsent = new Set(open.map(({ name }) => name));
+    return open.filter((step) => {
+      if (!this.isDue(step) || this.listJobsBefore(step.name).some((job) => unsent.has(job))) return false;
+
       const reserved = (step.request.body as ServiceSpec).TaskTemplate.Resources?.Reservations ?? {};
-      if (jobs.every((job) => ready.has(job)) && !Object.values(reserved).some(Boolean)) await this.#start(step);
-    }
+      return !Object.values(reserved).some(Boolean);
+    });
   }
 
   /** Tries a write that has all its IDs. Returns the report if the trial fails. Throws if the swarm can't be read. */
@@ -103,7 +106,7 @@ export class Trials {
 
     // A task that has started before its callees were ready gets a second chance.
     if (this.callees.get(name)?.length && (await this.#hasEnded(name))) await this.#stop(name);
-    const result = await this.#watch(step, await this.#start(step));
+    const result = await this.#watch(step, await this.start(step));
     await this.#stop(name);
 
     if (result.outcome === 'passed') this.passed.add(name);
@@ -124,7 +127,8 @@ export class Trials {
     for (const name of [...this.#started.keys()]) await this.#stop(name).catch(() => {});
   }
 
-  async #start({ name, request, headers }: Step): Promise<Started> {
+  /** Does nothing if the trial runs already. */
+  async start({ name, request, headers }: Step): Promise<Started> {
     const known = this.#started.get(name);
     if (known) return known;
 
