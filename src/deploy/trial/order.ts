@@ -45,6 +45,10 @@ export function findCallees(
   for (const service of tried)
     for (const other of starting)
       if (!tried.has(other) && (migrationName.test(other) || !listCalled(other).includes(service))) add(service, other);
+
+  // All trials follow the same jobs, so that they can run side by side.
+  const jobs = new Set([...tried].flatMap((service) => prerequisites.get(service) ?? []));
+  for (const service of tried) for (const job of jobs) add(service, job);
   return new Map([...callees].map(([name, own]) => [name, [...own]]));
 }
 

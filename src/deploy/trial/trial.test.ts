@@ -174,10 +174,20 @@ describe('the order', () => {
   });
 
   it('tries servers side by side also if only one of them lists an unchanged migration', async () => {
-    const done = { image: 'alpine', command: 'true', deploy: { restart_policy: { condition: 'on-failure' } } };
-    const before = { app: server(), backend: server({ depends_on: ['migrate'] }), migrate: done };
+    const done = {
+      image: 'alpine',
+      command: 'true',
+      depends_on: ['db'],
+      deploy: { restart_policy: { condition: 'on-failure' } },
+    };
+    const before = {
+      app: server(),
+      backend: server({ depends_on: ['migrate'] }),
+      migrate: done,
+      db: { image: 'redis:7' },
+    };
     const { writes } = await release(before, { app: newTag, backend: newTag });
-    expect(writes).toEqual(['migrate', 'app-trial', 'backend-trial', 'app', 'backend']);
+    expect(writes).toEqual(['db', 'migrate', 'app-trial', 'backend-trial', 'app', 'backend']);
   });
 
   it('touches neither the failing service nor a later one', async () => {
