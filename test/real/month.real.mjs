@@ -191,7 +191,8 @@ export default async function test(swarm, step) {
 
     await step('one rollback takes all of that back, and runs no migration', async () => {
       const runs = await listTasks('shop_migrate');
-      assert.match(await shop.deploy(0, '--rollback', '--to', '1'), /job-not-undone/);
+      assert.match(await shop.deploy(1, '--rollback', '--to', '1'), /replaced-secret/);
+      assert.match(await shop.deploy(0, '--rollback', '--to', '1', '--accept', 'replaced-secret'), /job-not-undone/);
 
       await shop.assertPages('coupon welcome second-key', 'note hello first-key');
       assert.deepEqual(await readSpec('shop_site'), firstSite);
