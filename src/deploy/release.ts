@@ -36,7 +36,7 @@ export interface Release {
   /** The specs of all services afterwards, also of those that stay as they are. */
   readonly state: StackState;
   readonly prerequisites: Prerequisites;
-  /** What `depends_on` lists. */
+  /** Maps each service to the services in its `depends_on`. */
   readonly dependencies?: Prerequisites;
   readonly versions: readonly Version[];
   readonly details: Pick<RecordContents, 'commit' | 'restores' | 'defaulted' | 'given' | 'sendsLogins'>;

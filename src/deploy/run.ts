@@ -164,7 +164,7 @@ export interface Ending {
   readonly applied?: AppliedChange | undefined;
   /** The result of the last wait, or of a failed trial. */
   readonly judged?: JudgedSwarm | undefined;
-  /** What visitors have got since the first write. */
+  /** Counts the visitors' requests since the first write. */
   readonly bill?: Bill | undefined;
   /** Undefined if the release has changed nothing, so that there is nothing to take back. */
   readonly record?: ReleaseRecord | undefined;

@@ -1,4 +1,4 @@
-// What a release costs the visitors of a simulated Traefik, and how soon the run ends.
+// Tests how many requests a release loses behind a simulated Traefik, and how soon the run ends.
 import { expect, it } from 'vitest';
 import '../imitations/guests/install';
 import { english } from '../formats/message';
@@ -60,7 +60,7 @@ it('a release that answers with errors fails after 15 seconds of them, and its r
   expect(listed?.requests).toEqual(bill?.requests);
 });
 
-it('a slow start is no failure, and the run says that the task may be starting', async () => {
+it('a release that starts slowly passes, and the run says that the task may be starting', async () => {
   const slow = { entrypoint: ['sh', '-c', 'sleep 25; exec nginx -g "daemon off;"'] };
   const { outcome, alarms, bill } = await release(fileWith(slow));
   expect([outcome, alarms]).toEqual(['well', [expect.stringMatching(/may still be starting/)]]);

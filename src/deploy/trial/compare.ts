@@ -24,7 +24,7 @@ export interface Server {
 
 export interface Fault {
   readonly cause: Message;
-  /** The milliseconds for which it has to last, because a slow start is no failure. */
+  /** The trial fails only if the fault lasts for so many milliseconds, because the task may still be starting. */
   readonly patience: number;
 }
 

@@ -17,7 +17,7 @@ export interface SafeUpdate {
   /** The last file that has the service. */
   readonly source: StackSource;
   readonly settings: readonly { readonly path: Path; readonly value: YamlValue }[];
-  /** What the owner has to know before the edit. */
+  /** The offer tells the owner these consequences of the edit. */
   readonly caveats: readonly Message[];
 }
 

@@ -35,7 +35,7 @@ export function findServers(client: EngineClient, swarm: Observation, trial: Tas
   const shared = networks.filter((id) => old && addressOn(old, id));
   if (!old || shared.length === 0) return undefined;
 
-  // Of another stack, only the proxy sends a request, as it does for visitors.
+  // We run a tool only in the stack's own tasks and in proxies.
   const isProxy = (task: Task) => [ownerOf(task)].some((owner) => owner && mayBeProxy(owner));
   const isOwn = (task: Task) => task.ID === trial.ID || [ownerOf(task)].some((one) => one && stackOf(one) === stack);
   const rank = (task: Task) => 2 * Number(task.NodeID !== swarm.self?.NodeID) + Number(!isProxy(task));

@@ -11,7 +11,7 @@ export interface SavedLesson {
   readonly isMystery?: boolean;
   /** True while the lesson's swarm has completed all steps. */
   readonly isFinished?: boolean;
-  /** What the lesson's cells have written. */
+  /** The lesson's cells have written these files. */
   readonly files?: KeptFiles;
   /** True while the window shows the lesson's swarm. */
   readonly isShown: boolean;

@@ -20,7 +20,7 @@ interface Item extends vscode.QuickPickItem {
 interface Section {
   readonly heading: string;
   readonly rows: readonly Item[];
-  /** What stands for the rows while they are folded. Without it, they always show. */
+  /** The list shows this in place of the folded rows. Without it, the list always shows the rows. */
   readonly summary: string | undefined;
 }
 

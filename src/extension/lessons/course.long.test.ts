@@ -1,4 +1,4 @@
-// What the editor remembers of a learner.
+// Tests that the editor remembers a learner's work.
 import { expect, it, vi } from 'vitest';
 import type { SavedLesson } from '../cluster/saved-lesson';
 import type { EditorWindow } from '../testing/editor-window';

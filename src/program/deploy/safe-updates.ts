@@ -34,7 +34,7 @@ export function describeSafeUpdates(updates: readonly SafeUpdate[]): string[] {
   );
 }
 
-/** Returns each file with its edits. The standard input is no file. */
+/** Returns each file with its edits. It skips a stack that comes from the standard input. */
 function editFiles(updates: readonly SafeUpdate[]) {
   return [...Map.groupBy(updates, ({ source }) => source.name)].flatMap(([file, own]) => {
     const before = own[0]?.source.document;

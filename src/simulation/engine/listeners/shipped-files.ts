@@ -1,5 +1,5 @@
-// Reads the files that the build has made. They lie beside the bundles, or inside the single executable. That one
-// unpacks nothing, so it needs no writable folder, and nobody can replace a part of it.
+// Reads the files that the build has made. They lie beside the bundles, or inside the single executable. The
+// executable reads them from its own memory. So it needs no writable folder, and other users can't replace its parts.
 import fs from 'node:fs';
 import path from 'node:path';
 
