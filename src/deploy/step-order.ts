@@ -1,5 +1,5 @@
 // Orders the writes of a release, so that nothing goes before its successor runs.
-import { takesOver } from '../stack/releases/order';
+import { reservesRoom, takesOver } from '../stack/releases/order';
 import { specsByName } from '../stack/releases/state';
 import type { Step } from '../trials/run/prepared/prepare';
 import type { Release } from './release';
@@ -40,8 +40,7 @@ export function orderSteps(
   }
 
   // A successor may need the room that a service has reserved.
-  const holdsRoom = ({ name }: Step) =>
-    Object.values(running.get(name)?.TaskTemplate.Resources?.Reservations ?? {}).some(Boolean);
+  const holdsRoom = ({ name }: Step) => reservesRoom(running.get(name));
   const late = [...removals].filter((removal) => !holdsRoom(removal));
   return { steps: [...ordered, ...[...removals].filter(holdsRoom), ...late, ...last], firstLateRemoval: late[0] };
 }

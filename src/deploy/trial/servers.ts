@@ -29,15 +29,16 @@ const addressOn = ({ NetworksAttachments = [], ...task }: Task, network: string)
 /** Returns undefined if no task of the service runs on one of the trial's networks. */
 export function findServers(client: EngineClient, swarm: Observation, trial: Task, { stack, service, host }: Place) {
   const running = (swarm.tasks ?? []).filter(isRunning);
-  const ownerOf = (task: Task) => byID(swarm.services, task.ServiceID);
-  const old = running.find((task) => ownerOf(task)?.Spec.Name === service);
+  const old = running.find((task) => byID(swarm.services, task.ServiceID)?.Spec.Name === service);
   const networks = (trial.NetworksAttachments ?? []).map(({ Network }) => Network.ID);
   const shared = networks.filter((id) => old && addressOn(old, id));
   if (!old || shared.length === 0) return undefined;
 
   // We run a tool only in the stack's own tasks and in proxies.
-  const isProxy = (task: Task) => [ownerOf(task)].some((owner) => owner && mayBeProxy(owner));
-  const isOwn = (task: Task) => task.ID === trial.ID || [ownerOf(task)].some((one) => one && stackOf(one) === stack);
+  const proxies = new Set(swarm.services?.filter(mayBeProxy).map(({ ID }) => ID));
+  const own = new Set(swarm.services?.filter((one) => stackOf(one) === stack).map(({ ID }) => ID));
+  const isProxy = ({ ServiceID = '' }: Task) => proxies.has(ServiceID);
+  const isOwn = ({ ID, ServiceID = '' }: Task) => ID === trial.ID || own.has(ServiceID);
   const rank = (task: Task) => 2 * Number(task.NodeID !== swarm.self?.NodeID) + Number(!isProxy(task));
   const near = running
     .filter((task) => (isProxy(task) || isOwn(task)) && shared.some((id) => addressOn(task, id)))

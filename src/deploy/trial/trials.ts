@@ -12,6 +12,7 @@ import { trialOfLabel } from '../../observation/temporary';
 import { describeFailedTrial } from '../../rules/updates/trial-failed';
 import { runsOnce, toObservation } from '../../stack/releases/lifetime';
 import type { Prerequisites } from '../../stack/releases/order';
+import { reservesRoom } from '../../stack/releases/order';
 import type { JudgedSwarm } from '../../trials/doctor/judged';
 import { judgeSwarm } from '../../trials/doctor/judged';
 import type { Traffic } from '../../trials/doctor/traffic';
@@ -90,12 +91,10 @@ export class Trials {
   /** Returns the open steps whose trials may run side by side. One that reserves room or lacks a job waits for its turn. */
   listEarly(open: readonly Step[]): Step[] {
     const unsent = new Set(open.map(({ name }) => name));
-    return open.filter((step) => {
-      if (!this.isDue(step) || this.listJobsBefore(step.name).some((job) => unsent.has(job))) return false;
-
-      const reserved = (step.request.body as ServiceSpec).TaskTemplate.Resources?.Reservations ?? {};
-      return !Object.values(reserved).some(Boolean);
-    });
+    const lacksJob = ({ name }: Step) => this.listJobsBefore(name).some((job) => unsent.has(job));
+    return open.filter(
+      (step) => this.isDue(step) && !lacksJob(step) && !reservesRoom(step.request.body as ServiceSpec),
+    );
   }
 
   /** Tries a write that has all its IDs. Returns the report if the trial fails. Throws if the swarm can't be read. */

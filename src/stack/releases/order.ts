@@ -56,6 +56,9 @@ export function findPrerequisites(
   return new Map(found.filter(([, own]) => own.length > 0));
 }
 
+export const reservesRoom = (spec: ServiceSpec | undefined): boolean =>
+  Object.values(spec?.TaskTemplate.Resources?.Reservations ?? {}).some(Boolean);
+
 const portsOf = ({ EndpointSpec }: ServiceSpec) => (EndpointSpec?.Ports ?? []).map(toComposePort);
 
 const listWrittenSources = ({ TaskTemplate }: ServiceSpec): string[] =>
